@@ -201,7 +201,7 @@ let clients: [Target] = [
         "Web",
         exclude: [
             "example", "redux/package.json", "redux/byline-redux.d.ts", "redux/testing.js",
-            "redux/testing.d.ts", "redux/socket.d.ts",
+            "redux/testing.d.ts", "redux/socket.d.ts", "redux/react.js", "redux/react.d.ts",
         ], plugins: ["EmbedFiles"]),
 ]
 

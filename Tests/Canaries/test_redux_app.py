@@ -11,37 +11,35 @@ from test_example import Windows
 
 PACKAGES = "/usr/share/nodejs"
 PAGE = '<!doctype html><html lang="en"><div id="root"></div><script type="module" src="app.js"></script>'
-CMS = """
-import { request } from "./api.js";
-export const cms = {
-  load: (id) => request("GET", `/articles/${id}`),
-  store: (id, text, { revision }) => request("PUT", `/articles/${id}`, { text, revision }),
-};
-"""
+MANUAL = ROOT / "Sources/Documentation/integrator/ReduxApps.md"
+TEXT, DRAFT = "textarea:not([aria-label])", "textarea[aria-label]"
+EDITABLE = f"{TEXT}:not([readonly])"
 
 
 def build_app(folder):
-    """The only change is the daemon's address: these daemons do not have the default port."""
-    manual = (ROOT / "Sources/Documentation/integrator/ReduxApps.md").read_text()
-    app = manual.split("```jsx\n")[1].split("```")[0]
-    (folder / "node_modules").mkdir(parents=True)
-    (folder / "node_modules/byline-redux").symlink_to(ROOT / "Sources/Web/redux")
-    for name in (SERVER.name, "api.js"):
-        shutil.copy(SERVER.with_name(name), folder)
+    """Uses the packed module. The only change is the daemon's address, which lacks the default port."""
+    app, cms = (MANUAL.read_text().split(f"```{kind}\n")[1].split("```")[0] for kind in ("jsx", "js"))
+    (package := folder / "node_modules/byline-redux").mkdir(parents=True)
+    subprocess.run([ROOT / "scripts/package.d/npm-tarball", folder / "module.tgz"], check=True)
+    subprocess.run(["tar", "-xf", folder / "module.tgz", "--strip-components=1", "-C", package], check=True)
+    shutil.copy(SERVER, folder)
     daemon = '{ local: (await (await fetch("/settings")).json()).daemon }'
-    (folder / "app.jsx").write_text(app.replace("signIn()", f"signIn({daemon})"))
-    (folder / "cms.js").write_text(CMS)
+    (folder / "app.jsx").write_text(app.replace("setUpByline()", f"setUpByline({daemon})"))
+    (folder / "cms.js").write_text(f"const login = {{ id: sessionStorage.login ?? 1 }};\n{cms}")
     (folder / "index.html").write_text(PAGE)
     options = ["--bundle", "--format=esm", "--jsx=automatic", "--outfile=app.js", "--log-level=error"]
-    # Debian's other builds of Redux need Babel's runtime.
-    options.append(f"--alias:redux={PACKAGES}/redux/dist/redux.js")
     environment = os.environ | {"NODE_PATH": PACKAGES}
     subprocess.run(["esbuild", "app.jsx", *options], cwd=folder, env=environment, check=True)
 
 
-def offers(page, text, *labels):
-    page.sees("#budget", text)
-    page.until(f"the row offers {labels}", lambda: page.texts("#budget button") == list(labels))
+def open_budget(page):
+    page.click("li button", "budget")
+    return page
+
+
+def press(page, *labels):
+    for label in labels:
+        page.click("section button", label)
 
 
 @needs("/usr/bin/chromium", "/usr/bin/esbuild", f"{PACKAGES}/react-dom", f"{PACKAGES}/redux")
@@ -62,38 +60,48 @@ class ListAndForm(Canary):
         machines = self.newsroom("Ada", "Grace", BYLINE_ALLOW_ORIGIN=origins)
         page = self.browse("about:blank")
         links = dict(zip(("Ada", "Grace"), map(self.serve, machines, ports), strict=True))
-        windows = Windows(page, links, lambda _: offers(page, "Nobody is editing", "Edit"))
+        windows = Windows(page, links, lambda _: page.sees("li", "Nobody is editing"))
 
-        windows["Ada"].click("#budget button", "Edit")
-        windows["Ada"].fill("textarea:not([readonly])", "The council voted.")
-        offers(windows["Grace"], "Ada is editing, with unsaved changes", "Ask", "Wait", "Take over")
-        windows["Grace"].click("#budget button", "Ask")
-        offers(windows["Ada"], "Grace asks for this article", "Give", "Decline")
-        windows["Ada"].click("section button", "Save")
-        windows["Ada"].sees("#budget", "You are editing.")
-        windows["Ada"].click("#budget button", "Give")
-        offers(windows["Grace"], "It is your turn", "Edit", "Stop waiting")
-        windows["Ada"].sees("textarea[readonly]", "The council voted.")
-        windows["Grace"].click("#budget button", "Edit")
-        windows["Grace"].sees("textarea:not([readonly])", "The council voted.")
-        windows["Grace"].fill("textarea", "It was close.")
-        windows["Grace"].click("section button", "Save")
-        windows["Grace"].sees("#budget", "You are editing.")
+        open_budget(windows["Ada"]).fill(EDITABLE, "The council voted.")
+        windows["Grace"].sees("li", "Ada is editing, with unsaved changes")
+        open_budget(windows["Grace"]).sees("[role=status]", "Ada is editing this article")
+        press(windows["Ada"], "Save")
+        windows["Grace"].sees(f"{TEXT}[readonly]", "The council voted.")
+        page.until(
+            "Ada sees who reads", lambda: ["budget"] in [one["viewing"] for one in machines[0].byline("who")]
+        )
+        press(windows["Grace"], "Ask")
+        windows["Ada"].sees("[role=status]", "Grace asks for this article")
+        press(windows["Ada"], "Give")
+        windows["Grace"].sees(EDITABLE, "The council voted.")
 
-        windows["Ada"].run("() => { globalThis.confirm = () => true; }")
-        windows["Ada"].click("#budget button", "Take over")
-        windows["Ada"].sees("textarea:not([readonly])", "It was close.")
-        offers(windows["Grace"], "Ada is editing", "Ask", "Wait", "Take over")
-        windows["Grace"].sees("textarea[readonly]")
-        windows["Ada"].click("section button", "Close")
-        offers(windows["Grace"], "Nobody is editing", "Edit")
+        windows["Grace"].fill(EDITABLE, "It was close.")
+        windows["Grace"].reload()
+        open_budget(page).sees("[role=status]", "were restored")
+        page.sees(EDITABLE, "It was close.")
+        self.log_in(2).sees(EDITABLE, "The council voted.")
+        self.log_in(1).sees(EDITABLE, "It was close.")
+        press(page, "Close")
+        windows["Ada"].sees("[role=status]", "Nobody is editing it now")
+        press(windows["Ada"], "Edit")
+        windows["Ada"].fill(EDITABLE, "It passed.")
+        windows["Grace"].sees("li", "Ada is editing, with unsaved changes")
 
-        windows["Ada"].run("() => { document.documentElement.lang = 'de'; }")
-        windows["Grace"].click("#budget button", "Edit")
-        # Ada has saved nothing, so this load has the revision of the form that lost the article.
-        windows["Grace"].sees("textarea:not([readonly])", "It was close.")
-        windows["Ada"].sees("#budget", "Grace bearbeitet ihn")
+        press(open_budget(windows["Grace"]), "Take over")
+        page.sees("[role=status]", "Take this article from Ada?")
+        press(page, "Take over")
+        windows["Grace"].sees(EDITABLE, "It passed.")
+        windows["Grace"].sees(DRAFT, "It was close.")
+        windows["Ada"].sees("[role=status]", "Grace took this article over")
+        windows["Grace"].run("() => { document.documentElement.lang = 'de'; }")
+        windows["Grace"].sees("li", "Sie bearbeiten")
         machines[1].stop_daemon()
-        windows["Grace"].sees("[role=alert]", "does not answer")
-        windows["Grace"].sees("#ferry", "Byline cannot check who is editing")
+        windows["Grace"].sees("[role=alert]", "Byline")
+        windows["Grace"].sees(EDITABLE, "It passed.")
         self.assertEqual(page.errors, [])
+
+    def log_in(self, login):
+        page = self.pages[-1]
+        page.run("(login) => { sessionStorage.login = login; }", login)
+        page.reload()
+        return open_budget(page)

@@ -21,11 +21,14 @@ def surface(tree: Path) -> Facts:
     facts: Facts = set()
     for entry, files in package["exports"].items():
         name = package["name"] + entry.removeprefix(".")
+        declared = re.findall(r"^export \w+ (\w+)", (folder / files["types"]).read_text(), re.MULTILINE)
+        facts.update((f"{name} types", word) for word in declared)
+        # Node cannot load such an entry without its peer. Its types name its functions too.
+        if entry.removeprefix("./") in package.get("peerDependencies", {}):
+            continue
         module = (folder / files["default"]).resolve()
         output = subprocess.check_output(
             ["node", "--input-type=module", "--eval", PRINT_SURFACE, reader.as_uri(), name, module.as_uri()]
         )
         facts.update((subject, word) for subject, word in json.loads(output))
-        declared = re.findall(r"^export \w+ (\w+)", (folder / files["types"]).read_text(), re.MULTILINE)
-        facts.update((f"{name} types", word) for word in declared)
     return facts

@@ -208,6 +208,11 @@ export interface ArticleStatus {
   /** Sentences about her place in the line, or about a colleague's request; often empty. */
   detail: string;
   offers: Offer[];
+  /**
+   * This tab has the article open, and its lock is unverified without an outage, as when the editor is the first one
+   * in. Offer a button that repeats the start with `confirmed`.
+   */
+  mayConfirm?: true;
 }
 /** Why the store may lack a colleague's lock. */
 export interface Outage {
@@ -254,11 +259,16 @@ export const matchers: {
  * Dispatching it gives a promise of the action, or of `byline/emitFailed`. After 30 s, or when the client stops, that
  * gives `byline/emitDelayed` instead, and the action stays queued.
  *
- * A credential, such as a string under `token` or `password`, is left out: ReduxApps.md has the rule. This store then
- * gets the same JSON as the others, even if the action is optimistic. A `Map` or a `Set` arrives as `{}`. Each gives
- * one warning in the console.
+ * Byline never edits an action. Without `share`, it is sent whole, or it fails if it has a plain credential, such as a
+ * string under `token`: ReduxApps.md has the rule. A `Map` or a `Set` arrives as `{}`. Each gives one warning in the
+ * console.
+ *
+ * `share` returns the payload that every store gets, including this one; for a flat action, its fields. That is sent
+ * unchecked. Of the rest of the action, only the type stays, and `error` as true. For a thunk, `share` is called with
+ * each of its actions.
  */
-export function emitAction<Creator extends (...values: any[]) => any>(actionCreator: Creator): Creator;
+export function emitAction<Creator extends (...values: any[]) => any>(
+  actionCreator: Creator, share?: (action: any) => unknown): Creator;
 
 /**
  * Applies emitted actions once each, and in the same order on every page. Read the result from `present`.
@@ -323,7 +333,7 @@ export interface EditingDetails {
   owner?: string;
   /**
    * Declares the text current, and records its `revision`. Only for a text that was loaded while this tab held the
-   * article, or while its status was `needsText`.
+   * article, or while its status was `needsText`. Without her lock, it records nothing.
    */
   latest?: boolean;
   /**
@@ -356,6 +366,16 @@ export interface RequestCreator<Details> {
  * - `failed`: the daemon did not answer within `timeout`, and Byline keeps trying. Or the id is invalid.
  * - `refused`: a colleague has the article. Byline does not try again, and needs no stop.
  * - `left`: the app stopped before the article was claimed.
+ *
+ * Start it as soon as you have loaded the text, and let the editor type only while `isMine` is true. When `editingOf`
+ * says `stale`, `lost` or `refused`, show its `text`, and keep her text on the screen.
+ * - **Pass the revision that the form has loaded.** Another one says that the form now has that text. While changes
+ *   are reported as unsaved, it makes the text `stale` instead, unless it is the form's own save. So call
+ *   `setUnsaved(article, false)` before you replace a text.
+ * - A stop that is immediately followed by a start with the same revision continues the same form, including its
+ *   saves. A component that mounts again must therefore keep her text, and not return to a cached one.
+ * - To replace a `stale` text, load it, and dispatch a stop, immediately followed by a start with
+ *   `{ revision, latest: true }`. That releases nothing.
  */
 export const startEditingArticle: RequestCreator<EditingDetails>;
 /**
@@ -375,10 +395,11 @@ export interface StopCreator extends RequestCreator<EditingDetails> {
  * `Promise<Answer>`, which never fails. If `isDone` is false, show its `editorText`, or else its `text`.
  *
  * When the editor's turn comes, this tab holds the article for her, and its status is `needsText`. The tab leaves the
- * line once a start has got the article, or when it closes.
+ * line once a start has got the article, or when it closes. Her place lasts until the holder's time to answer is over,
+ * even if the holder declines. The reply arrives as `events.questionAnswered`: show its `editorText`.
  */
 export const askForArticle: RequestCreator<{ message?: string }>;
-/** Joins the line without asking the holder. */
+/** Joins the line without asking the holder, for as long as the tab is open. */
 export const waitForArticle: RequestCreator<{}>;
 /** Leaves the line. If her turn has come, it releases the article. */
 export const stopWaiting: RequestCreator<{}>;
@@ -424,7 +445,8 @@ export interface Locking {
   /**
    * The payload that stores get of a start; for a flat action, its fields. By default they get the whole action. If it
    * throws, or has over 1,024 bytes of JSON, over 32 levels or a cycle, they get the result of `payload`.
-   * Credentials are left out first, as for `emitAction`.
+   * Without `share`, so they do if the action has a plain credential. One in the result of `share` is sent with a
+   * warning.
    */
   share?(action: any): unknown;
   /** The details of a start, or the revision of a stop, which counts as a save if it is new. */
@@ -451,6 +473,7 @@ export interface Options {
   /**
    * Called when an article with unsaved changes is about to go to `to`. It should call `save`. Meanwhile the status is
    * `yielding`, and `isMine` is false. If the lock does not move after all, it is `held` again within 7 s.
+   * An article of `open` is saved without it.
    */
   onYield?: (request: { article: string; to: Holder; seconds: number; text: string }) => unknown;
   /**
@@ -529,8 +552,87 @@ export interface Byline<Root = any> {
    */
   now(): number;
 }
+export type HeldAction = (lock: { token: number; claim: string }) => unknown;
+
+/** `Text` is any JSON value. */
+export interface OpenOptions<Text = unknown, ID = string> {
+  /** Gets the current text, past every cache. `signal` aborts when the result is not needed, or after a minute. */
+  load(id: ID, signal: AbortSignal): Promise<{ text: Text; revision: Revision }>;
+  /**
+   * Writes the text, and returns its new revision. It must throw if the CMS refuses. `isYield` means that Byline saves
+   * by itself, because a colleague is about to get the article. Without it, every save fails and keeps her draft.
+   */
+  save?(id: ID, text: Text, permit: SavePermit & { isYield: boolean }): Promise<Revision>;
+  /** Claims nothing, and follows the saves of whoever holds the article. */
+  read?: boolean;
+  /** For colleagues' boards. */
+  title?: string;
+  /** With false, drafts stay in the page's memory. Otherwise they are stored unencrypted in IndexedDB, for 45 days. */
+  drafts?: boolean;
+  /** The id of the CMS's login. Without it, all logins that use one daemon and one browser get each other's drafts. */
+  user?: string | number;
+}
+export interface ArticleSnapshot<Text = unknown> {
+  /** That of `<byline-lock>`, or `reading` with the option `read`. */
+  state: "editing" | "waiting" | "locked" | "lost" | "outdated" | "offline" | "reading";
+  /** Undefined until it is loaded. */
+  text: Text | undefined;
+  /** Rises when Byline replaces the text. An editor that keeps its own copy must then take the new one. */
+  generation: number;
+  mayType: boolean;
+  /** After `setText`, an object always counts as changed. */
+  isUnsaved: boolean;
+  isSaving: boolean;
+  /** Sentences for the editor, in the language of `<html lang>`; often empty. Always show them, with the buttons. */
+  message: string;
+  buttons: { verb: string; label: string }[];
+  /** Unsaved words that could not return into the text. `at` is a value of `Date.now()`. No button saves them. */
+  draft: { text: Text; at: number } | null;
+  /** The names of the colleagues who read the article. */
+  viewers: string[];
+}
+/** The methods need no `this`. */
+export interface OpenArticle<Text = unknown> {
+  /** It returns the same object until something changes. */
+  getSnapshot(): ArticleSnapshot<Text>;
+  /** Calls `listener` at once, and after each change, until the result or `close` is called. */
+  subscribe(listener: (snapshot: ArticleSnapshot<Text>) => void): () => void;
+  /** It notifies synchronously. It is ignored until she may type, but still accepted after that, until a load replaces the text. */
+  setText(text: Text): void;
+  /**
+   * Answers like `Byline.save`, or with `unchanged`. A failure also appears in `message`. It joins a running save, or
+   * follows it if she has typed since.
+   */
+  save(): Promise<ExplainedAnswer>;
+  /** Returns to the last loaded or saved text, and ends her draft of it. */
+  revert(): void;
+  /** Ignores a verb that is not among the `buttons`. */
+  press(verb: string): Promise<void>;
+  /** Releases the article after a running save, and keeps unsaved words as a draft. */
+  close(): void;
+}
+
 /** What `createByline` returns. */
 export interface BylineClient<Root = any> extends Byline<Root> {
+  /**
+   * Claims an article, loads its text, and keeps her unsaved words as a draft. The calls for one article in a tab share
+   * one text, and those with `read` share another. Do not also start the article, or put it into a `<byline-lock>`.
+   * @throws if the id is invalid, or if the tab has the article open for another `user`
+   */
+  open<Text, ID extends string | number = string>(id: ID, options: OpenOptions<Text, ID>): OpenArticle<Text>;
+  /**
+   * Claims an article, runs `action`, records the revision that it returns, and releases the article unless the editor
+   * has it open. The promise never fails. If `isDone` is false, show its `editorText`, or else its `text`.
+   * - `done`: a `warning` says if the revision was not recorded.
+   * - `refused`: a colleague has the article.
+   * - `unverified`, `pending`: the daemon cannot confirm the lock.
+   * - `failed`: the daemon did not answer, the id is invalid, or `action` threw `error`.
+   */
+  whileHolding(id: string | number, action: HeldAction): Promise<ExplainedAnswer>;
+  /** A state for the selectors, which has only Byline's slice. */
+  getState(): Root;
+  /** Calls `watcher` after each change of that state, until the result is called. */
+  subscribe(watcher: () => void): () => void;
   /**
    * At once and without asking the daemon; null unless this tab may save. Without `serverChecksBase`, it
    * outdates the text in other tabs. It is also null right after a long `confirm()`, where `save` works.
@@ -562,7 +664,7 @@ export function setUpByline(options?: SetUpOptions): Promise<SetUpClient>;
 export interface LockElement extends HTMLElement {
   /**
    * Puts the article's current text into the form, and returns its revision. `signal` aborts when the element
-   * no longer shows the article. Without it, the element offers to reload the page.
+   * no longer shows the article, or needs a later text. Without it, the element offers to reload the page.
    */
   load?(article: string, signal: AbortSignal): Revision | void | Promise<Revision | void>;
 }

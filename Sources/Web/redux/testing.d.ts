@@ -2,7 +2,10 @@
 
 import type { Revision, StandardAction } from "./byline-redux.js";
 
-/** A simulated colleague; `createByline({ fetch: member.fetch })` makes one of the CMS under test. */
+/**
+ * A simulated colleague; `createByline({ fetch: member.fetch })` makes one of the CMS under test.
+ * Without a browser, the clients of one member share their drafts, as its tabs would.
+ */
 export interface TestMember {
   readonly id: string;
   readonly editor: string;
@@ -11,6 +14,10 @@ export interface TestMember {
   claim(article: string, details?: { title?: string; desk?: string }): boolean;
   /** Gives whether this member had it. */
   release(article: string, details?: { revision?: Revision }): boolean;
+  /** The articles that this member reads. */
+  readonly viewing: string[];
+  /** Reads these articles without holding them, and no others. */
+  view(...articles: string[]): void;
   /** Records a save; gives whether this member holds the article. */
   save(article: string, revision: Revision): boolean;
   take(article: string): void;

@@ -29,6 +29,8 @@ class Member {
   #streams = new Set();
   /** How many streams keep each session. */
   #sessions = new Map();
+  /** What each session reads. */
+  #viewing = new Map();
   #isCut = false;
   #isGone = false;
   #heard = [];
@@ -62,6 +64,19 @@ class Member {
     this.#setPlace(article, null);
     return true;
   }
+
+  /** Reads these articles without holding them, and no others. */
+  view(...articles) { this.#view("", articles); }
+
+  #view(session, articles) {
+    this.#viewing.set(session, articles);
+    for (const member of this.#newsroom.members) {
+      member.#tell("refreshed", `${this.editor} reads other articles`, { presence: [member.#presence(this)] });
+    }
+  }
+
+  /** The articles that this member reads. */
+  get viewing() { return [...new Set([...this.#viewing.values()].flat())].sort(); }
 
   /** Records a save; gives whether this member holds the article. */
   save(article, revision) {
@@ -247,8 +262,8 @@ class Member {
   }
 
   #presence(member) {
-    return { ...this.#holder(member), state: member.#isGone ? "gone" : "here", editing: [], viewing: [], agents: [],
-      role: "editor", own: false };
+    return { ...this.#holder(member), state: member.#isGone ? "gone" : "here", editing: [], agents: [],
+      viewing: member.viewing, role: "editor", own: false };
   }
 
   #lock(article) {
@@ -291,7 +306,10 @@ class Member {
     if (subject === "actions" && method === "GET") return json(200, this.#window());
     if (subject === "actions") return json(200, { id: this.emit(asked) });
     if (subject === "sessions" && method === "DELETE") return json(200, { released: this.#end(name) });
-    if (subject === "sessions" && verb === "activity") return json(200, asked);
+    if (subject === "sessions" && verb === "activity") {
+      if (`${asked.viewing}` !== `${this.#viewing.get(name) ?? []}`) this.#view(name, asked.viewing ?? []);
+      return json(200, asked);
+    }
     if (subject === "locks" && verb === "claim") return this.#answer(name, asked);
     if (subject === "locks" && verb === "check") return this.#check(name, asked);
     if (subject === "locks" && verb === "revisions") return json(200, { known: this.#known(name) });
@@ -365,6 +383,7 @@ class Member {
 
   #end(session) {
     this.#sessions.delete(session);
+    if (this.#viewing.get(session)?.length) this.#view(session, []);
     for (const [article, line] of this.#newsroom.lines) {
       if (line.some((place) => place.session === session)) this.stopWaiting(article);
     }
@@ -405,6 +424,7 @@ class Member {
     const count = (this.#sessions.get(session) ?? 1) - 1;
     this.#sessions.set(session, count);
     if (count > 0) return;
+    if (this.#viewing.get(session)?.length) this.#view(session, []);
     const timer = setTimeout(() => {
       if (this.#sessions.get(session) === 0) this.#end(session);
     }, this.#newsroom.grace);

@@ -1,8 +1,9 @@
-// Credentials are left out of starts and emitted actions.
+// An action is sent whole or not at all, and `share` chooses what is sent.
 
 import assert from "node:assert/strict";
 import { afterEach, beforeEach, mock, test } from "node:test";
 import { emitAction, events } from "../../../Sources/Web/redux/byline-redux.js";
+import { unmarked } from "../../../Sources/Web/redux/src/sharing.js";
 import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
 import { locking } from "./original-app.mjs";
 import { endAll, eventually, openStore } from "./support.mjs";
@@ -21,8 +22,8 @@ afterEach(() => {
 
 const emitted = emitAction((action) => action);
 
-/** Ada dispatches an action. Returns the fields that both stores get, once it has checked that no secret has left. */
-async function send(type, fields, options) {
+/** Ada dispatches an action. Returns the result, the action that each store got without Byline's mark, and her requests. */
+async function send(action, options) {
   const newsroom = createTestNewsroom({ grace: 20 });
   const ada = newsroom.join("Ada");
   const bodies = [];
@@ -30,93 +31,121 @@ async function send(type, fields, options) {
   const stores = [
     await openStore({ fetch }, {}, { locking, ...options }), await openStore(newsroom.join("Grace"), {}, { locking }),
   ];
-  await stores[0].dispatch(emitted({ type, ...fields }));
-  const find = ({ dispatched }) => dispatched.find((action) => action.type === type);
-  await eventually("both stores have it", () => stores.every(find));
-  assert.doesNotMatch(bodies.join(), /s3cret/);
-  const [hers, theirs] = stores.map((store) => {
-    const action = structuredClone(find(store));
-    delete action.type;
-    delete action.meta.byline;
-    return action;
+  const result = await stores[0].dispatch(action);
+  await stores[0].dispatch(emitted({ type: "last" }));
+  await eventually("Grace has all actions", () => stores[1].dispatched.some(({ type }) => type === "last"));
+  const [hers, theirs] = stores.map(({ dispatched }) => {
+    const found = dispatched.find(({ type }) => type === "said" || type === locking.start);
+    return found && unmarked(found);
   });
-  assert.deepEqual(hers, theirs);
-  return theirs;
+  return { result, hers, theirs, requests: bodies.join(), failure: stores[0].dispatched.find(events.emitFailed.match) };
 }
 
-const ways = {
-  "a start": (fields) => send(locking.start, fields),
-  "an emitted action": (fields) => send("said", fields),
-  "an optimistic action": (fields) => send("said", fields, { optimistic: true }),
-};
+const jwt = "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJhZGEifQ.s3cret";
+const underKey = (key) => [key, { [key]: "s3cret" }];
 
-const credentialKeys = [
-  "token", "tokens", "access_token", "_token_", "clientSecret", "PASSWORD", "passwd", "passwordHash", "password_hashes",
-  "credentials", "Authorization", "Set-Cookie", "cookies", "jwt", "userJWT", "X-Api-Key", "apiKeys", "API key",
-  "private_key", "secretKey", "AWS_ACCESS_KEY",
+/** Each with the path of its credential. */
+const logins = [
+  ...["token", "access_token", "_token_", "clientSecret", "PASSWORD", "passwd", "passwordHash", "Authorization", "cookie",
+    "userJWT", "API key", "private_key", "secretKey", "AWS_ACCESS_KEY", "nextPageToken", "X-Api-Key", "x-amz-security-token",
+    "access-token", "api-key", "auth-token", "CSRF-Token", "Proxy-Authorization", "Set-Cookie"].map(underKey),
+  ["__raw", { __raw: jwt }],
+  ["list.1", { list: ["Ada", `Bearer s3cret${"x".repeat(14)}`] }],
+  ["model.token", { model: { toJSON: () => ({ token: "s3cret" }) } }],
+  ["__proto__.token", JSON.parse('{"__proto__": {"token": "s3cret"}}')],
+  ["config", Object.assign(new Error("Denied"), { config: { method: "post", headers: {}, data: "pin=s3cret" } })],
 ];
 
-for (const [way, sendFields] of Object.entries(ways)) {
-  const sendUser = async (user) => (await sendFields({ payload: { article: "budget", user } })).payload.user;
+const ordinary = {
+  "state-secrets": { title: "A" }, "state-secret": "B", "access-to-the-secret": "C", "best-cookie": "D", tokens: ["a", "b"],
+  cookies: "chocolate", secret: { isKept: true }, token: 7, password: "", cookie: null, secretary: "Linus", tokenCount: "12",
+  headline: "Bearer of bad news", text: `The token ${jwt.slice(0, 20)} has leaked`, recipe: { method: "bake" },
+};
 
-  test(`${way} loses each credential, and the warnings name them without their values`, async () => {
-    const login = Object.fromEntries(credentialKeys.map((key) => [key, "s3cret"]));
-    assert.deepEqual(await sendUser({ logins: [{ ...login, id: 1 }] }), { logins: [{ id: 1 }] });
-    assert.deepEqual(warnings.map((warning) => warning.match(/'s (.*) looks like a credential, so it was left out/)[1]),
-      credentialKeys.map((key) => `payload.user.logins.0.${key}`));
-    assert.doesNotMatch(warnings.join(), /s3cret/);
-  });
+test("an action with a plain credential fails, and both messages name its path but not its value", async () => {
+  for (const [path, payload] of logins) {
+    const { result, hers, theirs, requests } = await send(emitted({ type: "said", payload }));
+    assert.deepEqual([result.type, hers, theirs], [events.emitFailed.type, undefined, undefined], path);
+    assert.ok(result.payload.text.startsWith(`its payload.${path} looks like a credential`), result.payload.text);
+    assert.match(result.payload.text, /share/);
+    assert.deepEqual(warnings.splice(0), [`Byline: said was not sent: ${result.payload.text}`]);
+    assert.doesNotMatch(requests + result.payload.text, /s3cret/);
+    endAll();
+  }
+});
 
-  test(`${way} loses whole arrays and objects, also in its meta and its other fields`, async () => {
-    const action = {
-      payload: { article: "budget", tokens: ["s3cret"] }, meta: { credentials: { pin: "s3cret" }, page: 1 },
-      token: "s3cret", desk: { name: "News", cookie: "s3cret" },
-    };
-    const before = structuredClone(action);
-    assert.deepEqual(await sendFields(action),
-      { payload: { article: "budget" }, meta: { page: 1 }, desk: { name: "News" } });
-    assert.deepEqual(action, before);
-  });
+test("a credential also counts in the meta and in the other fields", async () => {
+  for (const fields of [{ meta: { arg: { password: "s3cret" } } }, { token: "s3cret" }]) {
+    assert.equal((await send(emitted({ type: "said", ...fields }))).result.type, events.emitFailed.type);
+  }
+});
 
-  test(`${way} keeps numbers, and keys that only contain such a word`, async () => {
-    const user = { token: 7, secret: false, cookie: null, secretary: "Linus", tokenCount: "12", key: "a", hash: "b" };
-    assert.deepEqual(await sendUser(user), user);
-    const suspects = warnings.map((warning) => warning.match(/user\.(\w+) .* every colleague can read and keep it/)[1]);
-    assert.deepEqual(suspects, ["token", "secretary", "tokenCount"]);
-  });
+test("an optimistic action with a credential stays whole in her own store, and fails with a warning", async () => {
+  const action = { type: "said", payload: { name: "Ada", token: "s3cret" } };
+  const { hers, theirs, failure } = await send(emitted(action), { optimistic: true });
+  assert.deepEqual([hers, theirs, failure.payload.action, warnings.length], [action, undefined, action, 1]);
+});
 
-  test(`${way} loses the credentials in a toJSON, an error, a repeated object and __proto__`, async () => {
-    const login = Object.freeze({ id: 1, token: "s3cret" });
-    const user = {
-      model: { toJSON: () => login }, twice: [login, login], error: Object.assign(new Error("Denied"), { login }),
-      parsed: JSON.parse('{"__proto__": {"id": 1, "token": "s3cret"}}'),
-    };
-    assert.deepEqual(await sendUser(user), {
-      model: { id: 1 }, twice: [{ id: 1 }, { id: 1 }], error: { name: "Error", message: "Denied", login: { id: 1 } },
-      parsed: JSON.parse('{"__proto__": {"id": 1}}'),
-    });
-    assert.equal(warnings.length, 1);
+for (const [way, type, options] of [["an action", "said"], ["an optimistic action", "said", { optimistic: true }],
+  ["a start", locking.start]]) {
+  test(`${way} with ordinary data arrives whole, without a warning`, async () => {
+    const action = { type, payload: { article: "budget", ...ordinary } };
+    const { hers, theirs } = await send(emitted(action), options);
+    assert.deepEqual([hers, theirs, warnings], [action, action, []]);
   });
 }
 
-test("a long token does not count towards the size of a start", async () => {
-  const { payload } = await send(locking.start, { payload: { article: "budget", jwt: "s3cret".repeat(400) } });
-  assert.deepEqual(payload, { article: "budget" });
+test("every store gets exactly what share returns, and the action has no function", async () => {
+  const say = emitAction((payload) => ({ type: "said", payload, meta: { password: "s3cret" } }),
+    ({ payload }) => ({ nextPageToken: payload.nextPageToken }));
+  const action = say({ nextPageToken: "2", token: "s3cret" });
+  assert.deepEqual(structuredClone(action), action);
+  for (const optimistic of [false, true]) {
+    const { hers, theirs } = await send(action, { optimistic });
+    assert.deepEqual([hers, theirs], Array(2).fill({ type: "said", payload: { nextPageToken: "2" } }));
+  }
+  assert.deepEqual(warnings, []);
 });
 
-test("a start whose other fields have a cycle keeps its payload, without the credential", async () => {
+test("share selects the fields of a flat action, applies to a thunk's actions, and keeps an error an error", async () => {
+  const flat = emitAction(() => ({ type: "said", name: "Ada", token: "s3cret" }), ({ name }) => ({ name, type: "other" }));
+  assert.deepEqual((await send(flat())).theirs, { type: "said", name: "Ada" });
+  const thunk = emitAction(() => (dispatch) => dispatch({ type: "said", payload: { id: 1, jwt }, error: { jwt } }),
+    ({ payload }) => payload.id);
+  assert.deepEqual((await send(thunk())).theirs, { type: "said", payload: 1, error: true });
+});
+
+test("share must be a function, but map may pass its index", () => {
+  const say = () => ({ type: "said" });
+  assert.throws(() => emitAction(say, { share: () => 1 }), /must be the function share/);
+  assert.deepEqual([say, say].map(emitAction)[1](), emitAction(say)());
+});
+
+test("a start with a credential keeps its lock, and stores get the default payload", async () => {
   const view = {};
   view.parent = view;
-  const action = await send(locking.start, { payload: { article: "budget", token: "s3cret" }, view });
-  assert.deepEqual(action, { payload: { article: "budget" }, meta: {} });
+  const payload = { article: "budget", user: { id: 7 } };
+  for (const [path, fields] of [
+    ["payload.jwt", { payload: { ...payload, jwt: "s3cret".repeat(400) } }], ["meta.token", { payload, meta: { token: "s3cret" } }],
+    ["payload.token", { payload: { ...payload, token: "s3cret" }, view }],
+  ]) {
+    const { result, hers, theirs, requests } = await send({ type: locking.start, ...fields });
+    assert.deepEqual([result.outcome, hers.payload.user.name, theirs.payload.user.name], ["held", "Ada", "Ada"]);
+    assert.match(warnings.splice(0).join(), new RegExp(`${path} looks like a credential, so stores get the default.*share$`));
+    assert.doesNotMatch(requests, /s3cret/);
+  }
 });
 
-test("the report of a failed action has no credential", async () => {
-  const ada = createTestNewsroom().join("Ada");
-  const fetch = (path, request) =>
-    (path === "/v1/actions" ? Promise.reject(new Error("Reset")) : ada.fetch(path, request));
-  const store = await openStore({ fetch });
-  const failure = await store.dispatch(emitted({ type: "said", payload: { name: "Ada", token: "s3cret" } }));
-  assert.equal(failure.type, events.emitFailed.type);
-  assert.deepEqual(failure.payload.action, { type: "said", payload: { name: "Ada" } });
+test("a credential in the result of a start's share is sent with a warning", async () => {
+  const action = { type: locking.start, payload: { article: "budget", pageToken: "2" } };
+  const share = ({ payload }) => payload;
+  assert.deepEqual((await send(action, { locking: { ...locking, share } })).theirs, action);
+  assert.deepEqual((await send(emitAction(() => action, share)())).theirs, action);
+  assert.deepEqual(warnings.map((warning) => /pageToken .* every colleague can read/.test(warning)), [true, true]);
+});
+
+test("an action with a cycle fails because of the cycle", async () => {
+  const payload = { token: "s3cret" };
+  payload.self = payload;
+  assert.match((await send(emitted({ type: "said", payload }))).result.payload.text, /^the action cannot be written as JSON/);
 });

@@ -12,8 +12,7 @@ interface Store { dispatch: Dispatch; getState(): any; subscribe(listener: () =>
 type Article = { id: string; text: string; revision: number };
 
 declare global {
-  const { converge, createByline, emitAction, events, matchers, signIn, startEditingArticle, stopEditingArticle }:
-    typeof module;
+  const { converge, createByline, emitAction, events, setUpByline, signIn }: typeof module;
 
   function createStore(reducer: Reducer, enhancer?: unknown): Store;
   function combineReducers(reducers: Record<string, Reducer>): Reducer;
@@ -40,21 +39,19 @@ declare global {
     }): unknown;
   };
 
-  function useSyncExternalStore<Value>(subscribe: Store["subscribe"], read: () => Value): Value;
-  function useEffect(effect: () => () => void, dependencies: unknown[]): void;
-  function useId(): string;
-  function useState<Value>(initial: Value): [Value, (value: Value) => void];
   namespace JSX {
     interface IntrinsicAttributes { key?: unknown }
     interface IntrinsicElements { [tag: string]: object }
   }
 
   const byline: module.BylineClient, store: Store, url: string, token: string;
-  const rootReducer: Reducer, flags: Reducer, storeText: module.SaveCallback;
+  const rootReducer: Reducer, flags: Reducer;
+  const { load, save }: Cms, user: string, login: { id: number };
   const editor: { text: string }, textarea: HTMLTextAreaElement;
   const cms: Reducer & Cms;
   interface Cms {
     load(id: string): Promise<Article>;
+    save(id: string, text: string, permit: module.SavePermit): Promise<number>;
     create(article: { text: string }): Promise<Article>;
     store(id: string, text: string, permit: { token: number; claim: string }): Promise<Article>;
   }

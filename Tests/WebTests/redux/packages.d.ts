@@ -1,13 +1,9 @@
-// The packages that the manual's complete app imports. manual.d.ts has the shapes of their functions.
-
-declare module "redux" {
-  export const { applyMiddleware, combineReducers, createStore }: typeof globalThis;
-}
+// The packages that the manual's complete app imports.
 
 declare module "react" {
-  export const { useEffect, useSyncExternalStore }: typeof globalThis;
-  /** In JavaScript, an object may get more members than its first value had. */
-  export function useState(initial: object): [any, (value: object) => void];
+  export function StrictMode(properties: object): unknown;
+  /** In JavaScript, a state may get another type than its first value had. */
+  export function useState(initial: unknown): [any, (value: unknown) => void];
 }
 
 declare module "react-dom/client" {

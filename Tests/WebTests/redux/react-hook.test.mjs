@@ -1,66 +1,70 @@
-// Runs the React hook of ReduxApps.md with the real React, against a server that checks the base.
+// The hooks of byline-redux/react, with the real React in StrictMode.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
-import Module, { createRequire } from "node:module";
 import { test } from "node:test";
-import { startEditingArticle, stopEditingArticle } from "../../../Sources/Web/redux/byline-redux.js";
-import { mayStore, pass, saveAndLeave, withTabs } from "./model-browser.mjs";
+import { pass, settled, withOffice } from "./open-office.mjs";
+import { needsReact, startReact } from "./react.mjs";
 
-const packages = "/usr/share/nodejs";
-const needsReact = { skip: !existsSync(`${packages}/react-dom`) && "needs Debian's node-react-dom" };
-
-const manual = readFileSync(new URL("../../../Sources/Documentation/integrator/ReduxApps.md", import.meta.url), "utf8");
-const hook = manual.match(/^```jsx\n([^`]*function useEditing[^`]*)```/m)[1];
-
-/** Replaces the page's form with a component that uses the hook. The result renders it, and returns the hook's value. */
-function mountForm({ byline, store, cms }) {
-  // Only Debian's own Node looks there for the packages that React requires.
-  process.env.NODE_PATH = packages;
-  Module._initPaths();
-  const [React, ReactDOM, { createRoot }] = ["react", "react-dom", "react-dom/client"].map(createRequire(import.meta.url));
-  const scope = { ...React, byline, store, startEditingArticle, stopEditingArticle };
-  const useEditing = new Function(...Object.keys(scope), `${hook} return useEditing;`)(...Object.values(scope));
-  let isMine;
-  function Form({ revision }) {
-    isMine = useEditing("budget", revision);
+const scene = (name, body) => test(name, needsReact, () => withOffice(async (office) => {
+  const react = await startReact();
+  const byline = office.ada.tab();
+  const renders = [];
+  function Form({ id, ...options }) {
+    renders.push({ id, ...react.useArticle(byline, id, options) });
     return null;
   }
-  // The form draws nothing, so React needs only this much of a browser.
-  globalThis.window = { HTMLIFrameElement: class {} };
-  const container = Object.assign(new EventTarget(), { nodeType: 1, tagName: "main", ownerDocument: null });
-  const root = createRoot(container);
-  store.dispatch(stopEditingArticle("budget", { owner: "form" }));
-  return async (key) => {
-    const form = React.createElement(Form, { key, revision: cms.name(cms.text) });
-    ReactDOM.flushSync(() => root.render(React.createElement(React.StrictMode, null, form)));
-    await pass(1500);
-    return isMine;
-  };
-}
+  function show(properties) {
+    react.render(properties && react.createElement(Form, properties));
+    return pass(300);
+  }
+  await body({ ...office, ...react, byline, renders, show, now: () => renders.at(-1) });
+}));
 
-test("a revision that the app fetches later does not make a form's old text current", needsReact, () =>
-  withTabs({ rule: mayStore }, async ({ cms, ada, grace }) => {
-    await ada.load();
-    const page = await grace.load();
-    const render = mountForm(page);
-    assert.equal(await render("first load"), false);
+scene("a form loads once, saves with its last callbacks, and releases when it goes", async ({ ada, show, now }) => {
+  const calls = [];
+  const options = (name) => ({
+    id: "budget",
+    load: async () => calls.push(`load by ${name}`) && { text: "First.", revision: 1 },
+    save: async () => calls.push(`save by ${name}`),
+  });
+  await show(options("first"));
+  const { setText } = now();
+  await show(options("second"));
+  assert.equal(now().setText, setText);
+  setText("Second.");
+  await settled(now().save());
+  assert.deepEqual([calls, now().text, now().isUnsaved], [["load by first", "save by second"], "Second.", false]);
+  await show(null);
+  assert.equal(ada.lock, undefined);
+});
 
-    await saveAndLeave(ada);
-    await render("first load");
-    assert.deepEqual([await page.save(), cms.overwriters.length], [false, 0]);
+scene("no render pairs an id with another article's text, or a login with another's", async ({ byline, renders, show, now }) => {
+  const load = async (id) => ({ text: `About ${id}`, revision: 1 });
+  await show({ id: null, load });
+  assert.deepEqual([now().text, (await now().save()).outcome], [undefined, "notOpen"]);
+  await show({ id: "budget", load, user: 1 });
+  now().setText("About budget, mine");
+  await show({ id: 7, load, user: 1 });
+  assert.deepEqual([now().text, byline.getState().byline.locks.ids], ["About 7", ["7"]]);
+  await show({ id: "budget", load, user: 1 });
+  assert.equal(now().text, "About budget, mine");
+  assert.ok(renders.every(({ id, text }) => text === undefined || text.startsWith(`About ${id}`)));
+  renders.length = 0;
+  await show({ id: "budget", load, user: 2 });
+  assert.deepEqual([...new Set(renders.map(({ text }) => text))], [undefined, "About budget"]);
+});
 
-    page.text = cms.text;
-    assert.equal(await render("second load"), true);
-    assert.deepEqual([await page.save(), cms.overwriters.length], [true, 0]);
-  }));
-
-test("a form can go on saving after the app has fetched its own save", needsReact, () =>
-  withTabs({ rule: mayStore }, async ({ ada }) => {
-    const page = await ada.load();
-    const render = mountForm(page);
-    for (const save of ["save", "saveByPermit", "save"]) {
-      assert.equal(await render("first load"), true);
-      assert.ok(await page[save]());
-    }
-  }));
+scene("a colleague's claim renders one row of 1,000", async ({ ada, byline, linus, createElement, render, useOutage, useStatus }) => {
+  await pass();
+  const drawn = new Map();
+  const Row = ({ id }) => drawn.set(id, useStatus(byline, id).label) && null;
+  const Outage = () => drawn.set("outage", useOutage(byline)?.code) && null;
+  render(createElement(Outage), Array.from({ length: 1000 }, (_, id) => createElement(Row, { id, key: id })));
+  drawn.clear();
+  linus.claim("500");
+  await pass();
+  assert.deepEqual([...drawn], [[500, "Linus is editing"]]);
+  ada.daemon.break();
+  await pass();
+  assert.equal(drawn.get("outage"), "away");
+});

@@ -219,13 +219,14 @@ test("a listener's answer is sent, but not its echo", async () => {
   assert.deepEqual(answers, [{ count: 2 }]);
 });
 
-test("a credential is left out of any event and of the result of share, with one warning", async () => {
+test("an event with a credential is not sent, and the result of share is sent with a warning", async () => {
   const [ada, grace] = await openTwo({ ...plainRules, share: (data) => data });
-  const [logins, starts] = [record(grace.socket, "login"), record(grace.socket, "start")];
+  const [logins, starts, errors] = [record(grace.socket, "login"), record(grace.socket, "start"), record(ada.socket, "error")];
   const data = { article: "budget", user: { jwt: "s3cret" } };
-  for (const event of ["login", "login", "start"]) ada.socket.emit(event, data);
-  await Promise.all([has(logins, 2), has(starts, 1)]);
-  assert.deepEqual([...logins, ...starts], Array(3).fill({ article: "budget", user: {} }));
+  ada.socket.emit("login", data).emit("login", { name: "Ada" }).emit("start", data);
+  await Promise.all([has(logins, 1), has(starts, 1), has(errors, 1)]);
+  assert.deepEqual([logins, starts], [[{ name: "Ada" }], [data]]);
+  assert.match(errors[0].message, /^login was not sent: its payload\.0\.user\.jwt looks like .* the rule ignore$/);
   assert.deepEqual(warnings.map((warning) => warning.split(" looks like a credential")[0]),
-    ["Byline: socket/login's payload.0.user.jwt", "Byline: the start action's payload.user.jwt"]);
+    ["Byline: the start action's payload.user.jwt", "Byline: login was not sent: its payload.0.user.jwt"]);
 });

@@ -1,4 +1,4 @@
-import { createByline, emitAction, events, stopEditingArticle } from "../byline-redux.js";
+import { createByline, events, stopEditingArticle } from "../byline-redux.js";
 import { report, unlessThrowing } from "./faults.js";
 
 /** @import { Connection } from "../byline-redux.js" */
@@ -97,7 +97,8 @@ export class Relay {
   /** @type {(event: string, values: unknown[], sender: {id: string, number: number}) => Promise<void>} */
   async broadcast(event, values, sender) {
     this.#unsent += 1;
-    await this.#store.dispatch(emitAction(() => ({ type: prefix + event, payload: values, meta: { sender } }))());
+    const byline = { emit: true, isEvent: true };
+    await this.#store.dispatch({ type: prefix + event, payload: values, meta: { sender, byline } });
     this.#unsent -= 1;
     this.stopIfUnused();
   }

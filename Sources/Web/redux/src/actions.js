@@ -1,6 +1,9 @@
 // Action creators and matchers.
 
-/** @import { EditingDetails, Revision } from "../byline-redux.js" */
+import { isObject } from "./details.js";
+import { sharedPart } from "./sharing.js";
+
+/** @import { EditingDetails, Locking, Revision } from "../byline-redux.js" */
 
 /**
  * The action names of the daemon's events. Other events keep the daemon's name.
@@ -100,18 +103,24 @@ export const matchers = {
  * Wraps an action creator so that every member's store dispatches its actions. Of a thunk, the actions
  * that it dispatches are emitted. The creator's properties stay, such as `match` and a thunk's `fulfilled`.
  * @param {((...values: any[]) => any) & {type?: string, match?: unknown}} actionCreator
+ * @param {Locking["share"]} [share]
  */
-export function emitAction(actionCreator) {
-  const emitting = (/** @type {any[]} */ ...values) => markForEmission(actionCreator(...values));
+export function emitAction(actionCreator, share) {
+  if (isObject(share)) throw new TypeError("the second argument of emitAction must be the function share");
+  // `creators.map(emitAction)` passes an index.
+  const select = typeof share === "function" ? share : undefined;
+  const emitting = (/** @type {any[]} */ ...values) => markForEmission(actionCreator(...values), select);
   const { type, match } = actionCreator;
   return Object.assign(emitting, actionCreator, type === undefined ? {} : { type, match, toString: () => type });
 }
 
-/** @type {(action: any) => any} */
-function markForEmission(action) {
-  if (typeof action !== "function") {
-    return { ...action, meta: { ...action.meta, byline: { emit: true } } };
+/** @type {(action: any, share: Locking["share"]) => any} */
+function markForEmission(action, share) {
+  if (typeof action === "function") {
+    return (/** @type {(action: any) => any} */ dispatch, /** @type {any[]} */ ...rest) =>
+      action((/** @type {any} */ inner) => dispatch(markForEmission(inner, share)), ...rest);
   }
-  return (/** @type {(action: any) => any} */ dispatch, /** @type {any[]} */ ...rest) =>
-    action((/** @type {any} */ inner) => dispatch(markForEmission(inner)), ...rest);
+  const shared = sharedPart(action, share);
+  const isShared = share !== undefined || action.meta?.byline?.isShared;
+  return { ...shared, meta: { ...shared.meta, byline: { emit: true, ...(isShared && { isShared }) } } };
 }

@@ -9,8 +9,9 @@ import { UnsavedChanges } from "./changes.js";
 import { ClaimState } from "./claim-state.js";
 import { Demand } from "./demand.js";
 import { warnDeveloper } from "./details.js";
-import { Refused, causeOf, codeOf, isPermanent, notDone } from "./errors.js";
+import { causeOf, codeOf, isPermanent, notDone } from "./errors.js";
 import { FormBase, revisionName } from "./form-base.js";
+import { lockPath } from "./http.js";
 import { asSentence, joinSentences, t } from "./language.js";
 import { Permits } from "./permits.js";
 import { compareRevision, recordSave, reportChanges } from "./reports.js";
@@ -19,6 +20,7 @@ import { StepLoop } from "./step-loop.js";
 
 /** @import { ExplainedAnswer as Answer, Editing, EditingDetails, Lock, NewsroomEvent } from "../byline-redux.js" */
 /** @import { BaseMemory } from "./base-memory.js" */
+/** @import { Refused } from "./errors.js" */
 /** @import { Load, SaveReport } from "./form-base.js" */
 /** @import { HTTPClient } from "./http.js" */
 /** @import { Link } from "./link.js" */
@@ -76,6 +78,11 @@ export class Article {
    * @type {Promise<Answer> | null}
    */
   #takeAnywayStart = null;
+  /**
+   * The claim that she had at the last start with `latest`. Under any other, a colleague may have saved since the load.
+   * @type {string | undefined}
+   */
+  #claimOfLatest;
   #loop = new StepLoop({
     nextStep: () => this.#nextStep(),
     mayRetry: () => this.#context.isStarted(),
@@ -168,8 +175,10 @@ export class Article {
     const name = revisionName(revision);
     if (load || isNewForm) this.base.generation += 1;
     if (load) this.base.replaceText(name, load);
-    const isReplaced = load !== undefined
-      || this.base.start({ revision: name, latest: details.latest, isNewForm }, this.beginLoad());
+    const held = this.#context.lockOf(this.id) ?? this.lock;
+    if (details.latest) this.#claimOfLatest = held?.holder.self && held.state !== "pending" ? held.claim : undefined;
+    const text = { revision: name, latest: details.latest, isNewForm, isUnsaved: this.changes.state === "unsaved" };
+    const isReplaced = load !== undefined || this.base.start(text, this.beginLoad());
     if (isReplaced && this.changes.state) this.changes.set(false);
     if (details.confirmed && this.permits.isUnavailable) this.permits.isLockWaived = true;
     this.#demand.start(owner);
@@ -287,13 +296,7 @@ export class Article {
    * @param {string} verb
    * @param {object} [body] none for a GET
    */
-  async ask(verb, body) {
-    // No address can name these.
-    if (/^\.\.?$|\p{Surrogate}/u.test(this.id)) {
-      throw new Refused(400, { error: "badArticle", detail: `${JSON.stringify(this.id)} is not a valid article id` });
-    }
-    return this.#context.http.request(body ? "POST" : "GET", `/v1/locks/${encodeURIComponent(this.id)}/${verb}`, body);
-  }
+  async ask(verb, body) { return this.#context.http.request(body ? "POST" : "GET", lockPath(this.id, verb), body); }
 
   // MARK: What the daemon reports
 
@@ -405,7 +408,8 @@ export class Article {
       [this.loss, this.#misses] = [null, 0];
       this.memory.keep(this.id, this.base, answer.lock);
       const { revision, isInDoubt } = this.base;
-      if (latest && revision && !isInDoubt) this.base.noteSave({ revision, claim: this.claim, session });
+      const isLatest = latest && answer.lock.claim === this.#claimOfLatest;
+      if (isLatest && revision && !isInDoubt) this.base.noteSave({ revision, claim: this.claim, session });
     } catch (error) {
       if (session !== this.session) return;
       if (isPermanent(error)) return this.#reject(/** @type {Refused} */ (error));

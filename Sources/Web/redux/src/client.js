@@ -3,13 +3,16 @@
 import { actionOfEvent, events, requests } from "./actions.js";
 import { BaseMemory, recordsOfBrowser } from "./base-memory.js";
 import { Connector } from "./connector.js";
+import { DraftStore } from "./draft-store.js";
 import { Editor } from "./editor.js";
 import { defineElements } from "./elements.js";
 import { Emitter } from "./emitter.js";
+import { whileHolding } from "./holding.js";
 import { HTTPClient } from "./http.js";
 import { followLanguage } from "./language.js";
 import { Link } from "./link.js";
 import { LockingActions } from "./locking.js";
+import { Openings } from "./openings.js";
 import { reducer } from "./reducer.js";
 import { articleID, createSelectors } from "./selectors.js";
 import { StoreBridge, combine, createPlainStore } from "./store.js";
@@ -70,10 +73,17 @@ export function createClient({
   const replay = new WindowReplay({ http, link, deliver: (actions) => emitter.receiveAgain(actions) });
   store.watch(() => locking?.update());
   store.onRestore = () => locking?.replay();
+  const drafts = new DraftStore(store, { window: page?.defaultView, tab: visit.records, browser: fetch });
+  const openings = new Openings({ editor, store, http }, drafts);
+  let root = { [key]: store.state };
   const middleware = createMiddleware({ store, editor, emitter, replay, locking });
 
   return {
     reducer, middleware, selectors: createSelectors((state) => state[key]),
+    getState: () => (root = root[key] === store.state ? root : { [key]: store.state }),
+    subscribe: (watcher) => store.watch(() => watcher()),
+    open: (article, options) => openings.open(article, options),
+    whileHolding: (article, action) => whileHolding({ editor, store, http }, article, action),
     listen: (listener) => store.listen(listener),
     whileCached: (entry, matches, apply) => followWhileCached(store, entry, matches, apply),
     save: (article, callback) => editor.save(article, callback),
@@ -90,6 +100,7 @@ export function createClient({
       if (store.slice) store.restore();
       connector.start((document, signal) => {
         editor.watch(document, signal);
+        openings.watch(document, signal);
         if (document.documentElement) followLanguage(document.documentElement, { http, store }, signal);
       });
       editor.reconcile();

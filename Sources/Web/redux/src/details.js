@@ -19,8 +19,21 @@ export const isObject = (value) => typeof value === "object" && value !== null;
 /** @param {string} warning */
 export const warnDeveloper = (warning) => console.warn(`Byline: ${warning}`);
 
+/**
+ * Why a value cannot be an article's id. The daemon has more rules.
+ * @param {unknown} name
+ */
+export function idProblem(name) {
+  if (typeof name !== "number" && (typeof name !== "string" || name === "")) {
+    const given = isObject(name) ? "an object" : String(name) || "an empty string";
+    return `an article's id must be a string or a number, not ${given}`;
+  }
+  // No address can name these.
+  return /^\.\.?$|\p{Surrogate}/u.test(String(name)) ? `${JSON.stringify(name)} is not a valid article id` : undefined;
+}
+
 /** @param {unknown} value */
-export const errorAsData = (value) =>
+const errorAsData = (value) =>
   (value instanceof Error ? { ...value, name: value.name, message: value.message } : value);
 
 /**

@@ -4,7 +4,7 @@ import { events } from "./actions.js";
 import { Article } from "./article.js";
 import { safely } from "./async.js";
 import { mayHavePassed } from "./clock.js";
-import { fitDetails, isObject, warnDeveloper } from "./details.js";
+import { fitDetails, idProblem, warnDeveloper } from "./details.js";
 import { notDone } from "./errors.js";
 import { revisionName } from "./form-base.js";
 import { listenWithFrames } from "./frames.js";
@@ -12,7 +12,9 @@ import { LinePlaces } from "./line.js";
 import { findEntity } from "./reducer.js";
 import { notOpen, saveArticle } from "./save.js";
 import { articleID } from "./selectors.js";
+import { SideSessions } from "./sessions.js";
 import { ownPendingClaim } from "./status.js";
+import { Viewing, activityPeriod } from "./viewing.js";
 
 /** @import { ExplainedAnswer as Answer } from "../byline-redux.js" */
 /** @import { NewsroomEvent, Options, Permit, SaveCallback } from "../byline-redux.js" */
@@ -25,15 +27,17 @@ import { ownPendingClaim } from "./status.js";
 /** @import { StoreBridge } from "./store.js" */
 /** @import { Visit } from "./visit.js" */
 
-/** The daemon keeps an editor's last activity to the minute. */
-const activityPeriod = 60_000;
-
 export class Editor {
   /**
    * Called once whenever this tab is refused an article, or loses it.
    * @type {(article: string, answer: Answer, lostClaim: string | null) => void}
    */
   onRefusal = () => {};
+  /**
+   * What replaces `onYield` for an article.
+   * @type {Map<string, () => unknown>}
+   */
+  yields = new Map();
   /** @type {Map<string, Article>} */
   #articles = new Map();
   /**
@@ -58,7 +62,10 @@ export class Editor {
     this.visit = parts.visit;
     this.serverChecksBase = parts.serverChecksBase;
     this.visit.watchSubmissions(() => this.#articles.size > 0);
-    this.line = new LinePlaces({ ...parts, onChange: () => this.#keepSessions() });
+    const onChange = () => this.#keepSessions();
+    this.line = new LinePlaces({ ...parts, onChange });
+    this.sessions = new SideSessions({ ...parts, onChange });
+    this.viewing = new Viewing(this.sessions, parts);
   }
 
   /**
@@ -69,11 +76,11 @@ export class Editor {
    * @returns {Promise<Answer>}
    */
   async start(name, details, warnings = [], load = undefined) {
-    if (typeof name !== "number" && (typeof name !== "string" || name === "")) {
-      const given = isObject(name) ? "an object" : String(name) || "an empty string";
-      const text = `an article's id must be a string or a number, not ${given}`;
-      warnDeveloper(text);
-      return notDone("failed", text);
+    // The claim reports an invalid string as a refusal, which the store then shows.
+    const problem = typeof name === "string" && name !== "" ? undefined : idProblem(name);
+    if (problem) {
+      warnDeveloper(problem);
+      return notDone("failed", problem);
     }
     const fitting = fitDetails(details, (warning) => warnings.push(warning));
     warnings.forEach((warning) => warnDeveloper(warning));
@@ -157,6 +164,15 @@ export class Editor {
     return { isDone: true, outcome: "saved", text: `${id} is saved`, revision };
   }
 
+  /**
+   * Resolves when the saves that have begun are over.
+   * @param {string} id
+   */
+  lastSave(id) {
+    const article = this.#articles.get(id);
+    return article && this.#lastSaves.get(article);
+  }
+
   /** @param {string} id */
   find(id) { return this.#articles.get(id); }
 
@@ -201,7 +217,7 @@ export class Editor {
     // A tab without changes must not save its old text over another tab's.
     if (changes.state !== "unsaved") return;
     try {
-      await this.#parts.onYield?.({ article: article.id, to, seconds, text });
+      await (this.yields.get(article.id) ?? this.#parts.onYield)?.({ article: article.id, to, seconds, text });
     } catch (error) {
       safely(() => { throw error; });
     }
@@ -213,6 +229,8 @@ export class Editor {
 
   reconcile() {
     this.line.reconcile();
+    this.sessions.changed.resolve(true);
+    this.viewing.reconcile();
     for (const article of [...this.#articles.values()]) article.reconcile();
   }
 
@@ -245,6 +263,7 @@ export class Editor {
   /** Reports that the editor types or clicks, which the daemon cannot see otherwise. */
   #reportActivity() {
     this.#parts.memory.hasInput = true;
+    this.viewing.noteInput();
     const session = [...this.#articles.values()].find((article) => article.session && article.claim)?.session;
     if (!session || !mayHavePassed(activityPeriod, this.#lastActivity)) return;
     this.#lastActivity = Date.now();
@@ -254,7 +273,7 @@ export class Editor {
 
   #keepSessions() {
     const sessions = [...this.#articles.values()].flatMap(({ session }) => session ?? []);
-    this.#parts.connector.keep([...sessions, ...this.line.sessions]);
+    this.#parts.connector.keep([...sessions, ...this.line.sessions, ...this.sessions.ids]);
   }
 
   /** @param {Article} article */

@@ -3,8 +3,8 @@
 import { events, signals } from "./actions.js";
 import { Waiters, randomID, safely } from "./async.js";
 import { Bursts } from "./bursts.js";
-import { withoutCredentials } from "./credentials.js";
-import { warnDeveloper } from "./details.js";
+import { findCredential } from "./credentials.js";
+import { asJSON, warnDeveloper } from "./details.js";
 import { Refused, causeOf } from "./errors.js";
 import { packAction, unmarked, unpackAction } from "./sharing.js";
 
@@ -19,6 +19,10 @@ import { packAction, unmarked, unpackAction } from "./sharing.js";
  * @property {any} [body]
  * @property {number} [sequence] of an optimistic action
  * @property {Waiters<unknown>} caller
+ *
+ * @typedef {object} EmissionMark
+ * @property {boolean} [isShared] whether the action is the result of `share`
+ * @property {boolean} [isEvent] whether it carries a socket's event
  */
 
 export class Emitter {
@@ -76,14 +80,14 @@ export class Emitter {
    */
   emit(marked) {
     const { http, link, store, optimistic } = this.#parts;
-    const original = unmarked(marked);
-    const isApplied = typeof optimistic === "function" ? optimistic(original) : Boolean(optimistic);
+    const action = unmarked(marked);
+    const isApplied = typeof optimistic === "function" ? optimistic(action) : Boolean(optimistic);
     /** @type {Waiters<unknown>} */
     const caller = new Waiters();
     if (isApplied) this.#origin ??= randomID();
     const sequence = isApplied ? ++this.#sequence : undefined;
     // Queued first, because applying it may make the app emit another action.
-    const action = this.#enqueue({ action: original, sequence, caller });
+    this.#enqueue({ action, sequence, caller }, marked.meta.byline);
     if (isApplied) {
       const { member = "", editor = "", device = "", kind = "person" } = store.state.self ?? {};
       const by = { member, editor, device, kind, self: true };
@@ -104,23 +108,30 @@ export class Emitter {
   /**
    * Copies the action now, because the app may change its objects before they are sent.
    * @param {Outgoing} outgoing
-   * @returns {any} the action for this store: the app's own, unless a credential was left out
+   * @param {EmissionMark} mark
    */
-  #enqueue(outgoing) {
-    let { action } = outgoing;
+  #enqueue(outgoing, { isShared, isEvent }) {
+    const { action } = outgoing;
+    // The caller does not wait yet.
+    const refuse = (/** @type {string} */ text) => queueMicrotask(() => this.#fail(outgoing, text));
     try {
-      const report = { name: action.type, advice: "leave it out", warn: this.#warnOnce.bind(this) };
-      const { copy, isFiltered } = withoutCredentials(action, report);
-      this.#warnOnce(collectionWarning(action));
-      if (isFiltered) action = copy;
-      this.#outbox.push({ ...outgoing, action, body: packAction(copy) });
+      const json = asJSON(action).value;
+      const credential = isShared ? undefined : findCredential(json);
+      if (credential === undefined) {
+        this.#warnOnce(collectionWarning(action));
+        this.#outbox.push({ ...outgoing, body: packAction(json) });
+      } else {
+        const advice = isEvent ? "leave it out, or add the event to the rule ignore"
+          : "choose what they get with emitAction(creator, share)";
+        const text = `its ${credential} looks like a credential, which every colleague could read and keep; ${advice}`;
+        // An optimistic action seems to have been sent. A socket reports its failures itself.
+        if (!isEvent) this.#warnOnce(`${action.type} was not sent: ${text}`);
+        refuse(text);
+      }
     } catch (error) {
-      const text = `the action cannot be written as JSON: ${/** @type {Error} */ (error).message}`;
-      // The caller does not wait yet.
-      queueMicrotask(() => this.#fail(outgoing, text));
+      refuse(`the action cannot be written as JSON: ${/** @type {Error} */ (error).message}`);
     }
     this.flush();
-    return action;
   }
 
   /** @param {string | undefined} warning */

@@ -126,6 +126,13 @@ export class FormBase {
   #isCompared = true;
   #comparison = "";
   #hasUnreportedSave = false;
+  /** Whether that possible save is one of `byline.save`, which reports its revision unless it fails. */
+  #expectsReport = false;
+  /**
+   * A revision that a start has named for unsaved words, which were made from another one.
+   * @type {string | undefined}
+   */
+  #refetched;
   #beganWithOwnSave = false;
   #wasStopped = false;
   #wasTakenOver = false;
@@ -156,6 +163,9 @@ export class FormBase {
 
   get #blockingDoubt() { return this.isServerChecked && !this.#isKnownBroken ? null : this.#doubt; }
 
+  /** The form's own save may be reported after the app has fetched it. */
+  get #isOutdatedByStart() { return this.#refetched !== undefined && !this.#run.includes(this.#refetched); }
+
   /** Whether the editor may leave it to the server to tell if a colleague has saved. */
   get mayKeepText() { return this.isServerChecked && this.isChecked && !this.#newerSave && !this.#lacksReportedSave; }
 
@@ -163,6 +173,9 @@ export class FormBase {
   get staleness() {
     if (this.#newerSave) return `${this.#newerSave}; ${reloadAdvice}`;
     if (this.awaitsText) return "this tab has not loaded the current text; load it first";
+    if (this.#isOutdatedByStart) {
+      return `revision ${this.#refetched} was named while this tab had unsaved changes to another one; ${reloadAdvice}`;
+    }
     const doubt = this.#blockingDoubt;
     return doubt && `${doubts[doubt]}; ${reloadAdvice}`;
   }
@@ -195,11 +208,11 @@ export class FormBase {
   /**
    * Decides whether a start follows a load. A repeated one does not: a component that mounts again, or a
    * socket that reconnects, still has its old text.
-   * @param {{revision?: string, latest?: boolean, isNewForm?: boolean}} details
+   * @param {{revision?: string, latest?: boolean, isNewForm?: boolean, isUnsaved?: boolean}} details
    * @param {Load} load as of now
    * @returns {boolean} whether the app has replaced its text
    */
-  start({ revision, latest, isNewForm }, load) {
+  start({ revision, latest, isNewForm, isUnsaved }, load) {
     const followsStop = this.#wasStopped;
     this.#wasStopped = false;
     if (this.#stage === "unstarted") {
@@ -207,7 +220,10 @@ export class FormBase {
       return false;
     }
     const isNew = revision !== undefined && this.isNew(revision);
-    const isDeclared = Boolean(latest) && load.kind === "underLock" && this.staleness !== null;
+    const isLatest = Boolean(latest) && load.kind === "underLock";
+    const namesFirstText = !followsStop && this.#named.length === 0;
+    if (isUnsaved && isNew && !isLatest && !isNewForm && !namesFirstText && this.#keepsBase(revision)) return false;
+    const isDeclared = isLatest && this.staleness !== null;
     // It may name the form's own save, or the text of a start that had no revision.
     const mayNameOwnText = !followsStop && (this.#hasUnreportedSave || this.#named.length === 0);
     const namesOtherText = isNew && !mayNameOwnText && !this.#named.includes(revision);
@@ -221,6 +237,19 @@ export class FormBase {
     if (isNewForm) this.#beginForm(revision);
     else if (isNew) this.#name(revision);
     return false;
+  }
+
+  /**
+   * Ada saves revision 2 while Grace has unsaved words on revision 1, and Grace's list fetches it. As the base of those
+   * words, it would let them erase Ada's.
+   * @param {string} revision
+   * @returns {boolean} false if it is taken for the form's own save
+   */
+  #keepsBase(revision) {
+    const mayBeOwnSave = this.#hasUnreportedSave && !this.#expectsReport && !this.#doubt;
+    if (!mayBeOwnSave && !this.#isOutdatedByStart) this.#refetched = revision;
+    // Such a server accepts the form's next save on its old base, if it wrote this one.
+    return !mayBeOwnSave || this.isServerChecked;
   }
 
   /**
@@ -261,6 +290,7 @@ export class FormBase {
     this.revision = revision;
     this.#run = new SaveRun(revision);
     this.#newerSave = null;
+    this.#refetched = undefined;
     this.#comparison = "";
     this.#isCompared = revision === undefined;
     // The form's own last save counts only until the form shows another text.
@@ -341,8 +371,12 @@ export class FormBase {
     if (isReported && !this.#run.includes(mark.revision)) this.#lacksReportedSave = true;
   }
 
-  /** The fields of a new permit that describe the text. */
-  nextSave() {
+  /**
+   * The fields of a new permit that describe the text.
+   * @param {boolean} expectsReport
+   */
+  nextSave(expectsReport) {
+    this.#expectsReport = expectsReport;
     const position = this.#run.next();
     return { revision: this.revision ?? null, ...(this.#serverChecksBase && position) };
   }

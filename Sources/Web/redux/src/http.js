@@ -2,6 +2,7 @@
 
 import { abortable } from "./async.js";
 import { DaemonClock } from "./clock.js";
+import { idProblem } from "./details.js";
 import { Refused, attribute, diagnose, timeoutError, watchPolicy } from "./errors.js";
 
 /** Milliseconds for a first request, which may wait while the browser asks the editor for permission. */
@@ -19,6 +20,17 @@ export async function bodyOf(response) {
   } catch {
     return null;
   }
+}
+
+/**
+ * @param {string} article
+ * @param {string} verb
+ * @throws {Refused} if no address can name the article
+ */
+export function lockPath(article, verb) {
+  const detail = idProblem(article);
+  if (detail) throw new Refused(400, { error: "badArticle", detail });
+  return `/v1/locks/${encodeURIComponent(article)}/${verb}`;
 }
 
 export class HTTPClient {

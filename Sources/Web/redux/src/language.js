@@ -45,7 +45,7 @@ export const joinSentences = (...sentences) => sentences.filter(Boolean).join(" 
 
 /**
  * It always has the day, so that the text is still true after midnight.
- * @param {string} moment
+ * @param {string | number} moment
  */
 export const dateAndTime = (moment) =>
   new Date(moment).toLocaleString(locale, { day: "numeric", month: "short", hour: "numeric", minute: "2-digit" });

@@ -1,9 +1,10 @@
 // Asking, waiting and answering. Each of this tab's places in a line has a session, so that it ends with the tab.
 
 import { signals } from "./actions.js";
-import { Waiters, randomID, retryPause, sleep } from "./async.js";
-import { causeOf, codeOf, notDone, timeoutError } from "./errors.js";
+import { causeOf, notDone } from "./errors.js";
+import { lockPath } from "./http.js";
 import { findEntity } from "./reducer.js";
+import { SideSessions } from "./sessions.js";
 import { openRequest, ownPendingClaim } from "./status.js";
 
 /** @import { ExplainedAnswer as Answer } from "../byline-redux.js" */
@@ -38,17 +39,19 @@ export class LinePlaces {
    * @type {Set<string>}
    */
   #placed = new Set();
-  /** @type {Waiters<boolean>} */
-  #changed = new Waiters();
+  #side;
   #parts;
 
   /** @param {{http: HTTPClient, link: Link, store: StoreBridge, onChange: () => void}} parts */
-  constructor(parts) { this.#parts = parts; }
+  constructor(parts) {
+    this.#parts = parts;
+    this.#side = new SideSessions(parts);
+  }
 
-  get sessions() { return [...this.#sessions.values()]; }
+  get sessions() { return [...this.#side.ids]; }
 
   /** Call this when the stream's sessions or the locks may have changed. */
-  reconcile() { this.#changed.resolve(true); }
+  reconcile() { this.#side.changed.resolve(true); }
 
   /** Call this when the store has got a whole line: other events may have a lock without it. */
   followLines() {
@@ -92,43 +95,21 @@ export class LinePlaces {
   }
 
   /** @type {(article: string, verb: string, body: object) => Promise<Answer>} */
-  #post(article, verb, body) {
-    return this.#parts.http.request("POST", `/v1/locks/${encodeURIComponent(article)}/${verb}`, body);
-  }
+  async #post(article, verb, body) { return this.#parts.http.request("POST", lockPath(article, verb), body); }
 
   /** @type {(article: string, verb: "ask" | "wait", message?: string) => Promise<Answer>} */
   async #join(article, verb, message) {
-    const session = this.#sessions.get(article) ?? randomID();
+    const path = lockPath(article, "wait");
+    const session = this.#sessions.get(article) ?? this.#side.open();
     this.#sessions.set(article, session);
     this.#parts.store.update(signals.placeChanged({ article, isAwaited: true }));
-    this.#parts.onChange();
     if (verb === "wait") this.#unlimited.add(article);
     // A question alone would lead to a lock that outlives the session.
     const seconds = this.#unlimited.has(article) ? undefined : askingTime;
-    const place = await this.#request(article, "wait", { session, seconds }).catch(failure);
+    const place = await this.#side.post(session, path, { session, seconds }).catch(failure);
     if (!place.isDone && !this.#placed.has(article) && this.#sessions.get(article) === session) this.leave(article);
-    return verb === "ask" && place.outcome === "waiting" ? this.#request(article, verb, { session, message }) : place;
-  }
-
-  /** @type {(article: string, verb: string, body: {session: string, [more: string]: unknown}) => Promise<Answer>} */
-  async #request(article, verb, body) {
-    const { http, link } = this.#parts;
-    const { session } = body;
-    const end = Date.now() + http.timeout;
-    while (this.#sessions.get(article) === session) {
-      if (!link.sessions.includes(session)) {
-        if (!await this.#changed.add(end - Date.now(), () => false)) throw http.attribute(timeoutError());
-        continue;
-      }
-      try {
-        return await this.#post(article, verb, body);
-      } catch (error) {
-        // The session is closed briefly whenever the stream is reopened.
-        if (codeOf(error) !== "noSession" || Date.now() > end) throw error;
-        await sleep(retryPause(0));
-      }
-    }
-    return notDone("left", "you left the line");
+    if (verb === "wait" || place.outcome !== "waiting") return place;
+    return this.#side.post(session, lockPath(article, verb), { session, message });
   }
 
   /** @type {(article: string) => Promise<Answer>} */
@@ -144,19 +125,19 @@ export class LinePlaces {
    * @param {string} article
    */
   async leave(article) {
-    const { http, store, onChange } = this.#parts;
+    const { store } = this.#parts;
     const session = this.#sessions.get(article);
     if (!session) return;
     this.#sessions.delete(article);
     this.#unlimited.delete(article);
     this.#placed.delete(article);
-    // The daemon ends a session that no stream keeps open anyway.
-    const ending = http.request("DELETE", `/v1/sessions/${session}`).catch(() => ({ released: [article] }));
-    onChange();
+    const answer = await this.#side.end(session);
     // Until the store shows the release, `isMine` must not take the line's lock for that of another tab.
-    const isReleased = (await ending).released?.includes(article);
+    const isReleased = !answer || answer.released?.includes(article);
     const end = Date.now() + releaseTimeout;
-    while (isReleased && this.#ownLock(article) && Date.now() < end) await this.#changed.add(end - Date.now(), () => false);
+    while (isReleased && this.#ownLock(article) && Date.now() < end) {
+      await this.#side.changed.add(end - Date.now(), () => false);
+    }
     if (!this.#sessions.has(article)) store.update(signals.placeChanged({ article, isAwaited: false }));
   }
 }

@@ -1,7 +1,8 @@
-// One article in a <byline-lock>: its claim, and what the element's buttons do.
+// One article in a <byline-lock> or in `byline.open`: its claim, its loads, and what the buttons do.
 
 import { randomID } from "./async.js";
 import { causeOf, translatedCause } from "./errors.js";
+import { lockPath } from "./http.js";
 import { asSentence, t } from "./language.js";
 import { handoverText, lockView } from "./lock-view.js";
 import { findEntity } from "./reducer.js";
@@ -22,14 +23,23 @@ import { named } from "./status.js";
  * @property {StoreBridge} store
  * @property {HTTPClient} http
  * @property {Promise<void>} [ready] the elements claim nothing before
+ *
+ * @typedef {Partial<LockElement> & {isUnsaved?: () => boolean}} LockHost the element, or a text that has `isUnsaved`.
+ *   Such a text keeps her words across a load, and reports a failed load itself.
  */
 
 /** The bar explains these by the lock's state. The daemon's sentence could advise a button that the bar lacks. */
 const refusalsOfLock = ["heldByOther", "unsaved", "cutOff"];
 
+/** @param {any} error */
+export const loadFailureText = (error) =>
+  asSentence(t("The text could not be loaded: {error}", { error: error?.message ?? error }));
+
 export class LockControl {
   /** Whether the editor could change the text that the form has now. */
   wasEditable = false;
+  /** @type {Promise<void> | null} */
+  loading = null;
   #parts;
   #element;
   #onChange;
@@ -55,10 +65,12 @@ export class LockControl {
   /** Whether her lock comes from Take over anyway, and has not been verified since. */
   #wasTakenAnyway = false;
   #ended = new AbortController();
+  /** Only the last load may finish, and none that began before she got the article. */
+  #lastLoad = new AbortController();
 
   /**
    * @param {string} article
-   * @param {LockElement} element
+   * @param {LockHost} element
    * @param {ElementParts} parts
    * @param {() => void} onChange
    */
@@ -72,7 +84,7 @@ export class LockControl {
   /** @returns {LockView} */
   get view() {
     const hasNewerSave = this.#open?.base.hasNewerSave;
-    const needsSubmission = this.#element.hasAttribute("fields") && this.#open?.changes.state === "unsaved";
+    const needsSubmission = this.#element.hasAttribute?.("fields") && this.#open?.changes.state === "unsaved";
     const view = lockView(this.#parts.store.state, this.article, {
       step: this.#step, hasOwnText: this.#hasOwnText, loss: this.#loss, hasNewerSave, needsSubmission,
       mayTypeOn: this.#mayTypeOn, mayWaiveLock: this.#mayWaiveLock, isConfirmationRefused: this.#isConfirmationRefused,
@@ -87,6 +99,13 @@ export class LockControl {
     return { ...view, text: `${notice} ${text}`.trim(), isUrgent: true, isBrief: false };
   }
 
+  get isBusy() { return this.#step === "busy" || this.#step === "loading"; }
+
+  get #losesNothing() { return this.#element.isUnsaved !== undefined; }
+
+  /** Whether a load would replace words that are saved nowhere. */
+  get #risksText() { return this.#hasOwnText && !this.#losesNothing; }
+
   get #mayTypeOn() {
     const open = this.#open;
     if (this.#step !== null || !open?.isOpen || open.base.staleness || open.changes.isYielding) return false;
@@ -97,7 +116,7 @@ export class LockControl {
 
   get #mayKeepText() {
     const open = this.#open;
-    if (!open?.lock || !this.#hasOwnText) return false;
+    if (!open?.lock || !this.#risksText) return false;
     const { handover } = open.lock;
     const hasUnnamedSave = handover?.state === "saved" && !handover.from.self && !handover.revision;
     return open.base.mayKeepText && !hasUnnamedSave;
@@ -111,26 +130,29 @@ export class LockControl {
 
   get #mayLoadWithoutLock() {
     const isAwaited = Boolean(this.#open?.isOpen && this.#open.base.awaitsText);
-    return isAwaited && this.#parts.editor.serverChecksBase && this.#element.load !== undefined && !this.#hasOwnText;
+    return isAwaited && this.#parts.editor.serverChecksBase && this.#element.load !== undefined && !this.#risksText;
   }
 
   get #open() { return this.#parts.editor.find(this.article); }
 
   get #isHers() { return Boolean(findEntity(this.#parts.store.state.locks, this.article)?.holder.self); }
 
-  get #hasOwnText() { return this.wasEditable && this.#open?.changes.state !== "unchanged"; }
+  get #hasOwnText() {
+    return this.#element.isUnsaved?.() ?? (this.wasEditable && this.#open?.changes.state !== "unchanged");
+  }
 
   /**
    * Claims the article. Without `load`, or with a draft, the form has its text already.
    * @param {boolean} hasDraft
+   * @param {string} [title]
    */
-  async begin(hasDraft) {
+  async begin(hasDraft, title = this.#element.getAttribute?.("headline") ?? undefined) {
     this.wasEditable = hasDraft;
     const { store } = this.#parts;
     for (const end of [store.watch(() => this.#follow()), store.listen((action) => this.#hear(action.payload))]) {
       this.#ended.signal.addEventListener("abort", end);
     }
-    const [title, revision] = ["headline", "revision"].map((name) => this.#element.getAttribute(name) ?? undefined);
+    const revision = this.#element.getAttribute?.("revision") ?? undefined;
     if (!this.#element.load || hasDraft) return this.#startWithText({ title, revision });
     this.#go("busy");
     const { outcome } = await this.#startWithoutText({ title });
@@ -146,7 +168,7 @@ export class LockControl {
   /** @param {EditingDetails} details */
   #startWithText(details) {
     // She may have typed before the element was defined.
-    const field = /** @type {HTMLInputElement | null} */ (this.#element.querySelector("input:focus, textarea:focus"));
+    const field = /** @type {HTMLInputElement | null} */ (this.#element.querySelector?.("input:focus, textarea:focus"));
     this.wasEditable ||= field?.value !== field?.defaultValue;
     this.#start({ ...details, isNewForm: true });
     if (!this.#open?.base.isKept) return;
@@ -172,6 +194,7 @@ export class LockControl {
 
   end() {
     this.#ended.abort();
+    this.#lastLoad.abort();
     this.#parts.editor.line.leave(this.article);
     this.#parts.editor.stop(this.article, { owner: this.#owner });
   }
@@ -200,7 +223,7 @@ export class LockControl {
     };
     this.#remark = "";
     this.#answer = "";
-    this.#isConfirmingLoad = verb === "load" && this.#hasOwnText;
+    this.#isConfirmingLoad = verb === "load" && this.#risksText;
     if (verb !== "load" && !wasConfirmingLoad) this.#handoverNews = "";
     try {
       await commands[verb]();
@@ -256,7 +279,8 @@ export class LockControl {
    * @param {EditingDetails} details
    */
   async #acquire(details) {
-    const mayReplaceText = this.#element.load !== undefined && !this.#hasOwnText;
+    const mayReplaceText = this.#element.load !== undefined && !this.#risksText;
+    this.#lastLoad.abort();
     this.#isInLine = false;
     this.#loss = null;
     this.#go("busy");
@@ -289,12 +313,22 @@ export class LockControl {
 
   /** @param {LockProgress["step"]} next */
   async #load(next) {
-    const { signal } = this.#ended;
-    if (signal.aborted) return;
+    if (this.#ended.signal.aborted) return;
+    this.#lastLoad.abort();
+    const { signal } = this.#lastLoad = new AbortController();
+    const loading = this.loading = this.#runLoad(next, signal);
+    await loading;
+    if (this.loading === loading) this.loading = null;
+  }
+
+  /** @type {(next: LockProgress["step"], signal: AbortSignal) => Promise<void>} */
+  async #runLoad(next, signal) {
     this.#isLoadDue = false;
     this.#go("loading");
+    if (this.#losesNothing) await this.#parts.editor.lastSave(this.article);
     const load = this.#open?.beginLoad();
     try {
+      signal.throwIfAborted();
       const revision = await this.#element.load?.(this.article, signal) ?? undefined;
       if (signal.aborted) return;
       this.wasEditable = false;
@@ -304,8 +338,8 @@ export class LockControl {
       this.#parts.editor.setAwaitsText(this.article, next !== null);
       this.#go(next);
     } catch (error) {
-      const detail = /** @type {Error} */ (error)?.message ?? error;
-      this.#remark = asSentence(t("The text could not be loaded: {error}", { error: detail }));
+      if (signal.aborted) return;
+      if (!this.#losesNothing) this.#remark = loadFailureText(error);
       this.#go("load");
     }
   }
@@ -324,7 +358,7 @@ export class LockControl {
     this.#open?.withdraw();
     this.#parts.editor.line.leave(this.article);
     // She may have made the claim on the board or by a command. If it has ended with its session, this is refused.
-    await this.#parts.http.request("POST", `/v1/locks/${encodeURIComponent(this.article)}/release`, {});
+    await this.#parts.http.request("POST", lockPath(this.article, "release"), {});
   }
 
   #follow() {

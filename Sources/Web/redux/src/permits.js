@@ -73,17 +73,18 @@ export class Permits {
     const lock = isCurrent && (ignoresPause ? this.#heldLock : this.#confirmedLock);
     if (!lock && !this.savesWithoutLock) return null;
     article.changes.permittedEdits = article.changes.edits;
-    return this.issue(lock || noLock);
+    return this.issue(lock || noLock, false);
   }
 
   /**
    * Handing out a permit counts as a possible save.
    * @param {{token: number, claim: string}} lock
+   * @param {boolean} expectsReport whether Byline will learn the revision if the save succeeds
    * @returns {Permit}
    */
-  issue({ token, claim }) {
+  issue({ token, claim }, expectsReport) {
     const { id, base, memory } = this.#article;
     memory.markSave(id, base);
-    return { token, claim, ...base.nextSave() };
+    return { token, claim, ...base.nextSave(expectsReport) };
   }
 }

@@ -27,7 +27,7 @@ export async function saveArticle(article, callback, { edits, generation }) {
   const claim = check?.lock?.claim ?? article.claim;
   const { session } = article;
   const base = article.base.revision;
-  const permit = article.permits.issue(check?.lock ?? noLock);
+  const permit = article.permits.issue(check?.lock ?? noLock, true);
   const controller = new AbortController();
   /** @type {Waiters<Answer | {report: SaveReport}>} */
   const caller = new Waiters();

@@ -1,7 +1,7 @@
 // How an app's actions travel. The daemon carries only the fields of a Flux Standard Action, and a start's
 // context has a type and a payload, so all other fields travel beside them.
 
-import { withoutCredentials } from "./credentials.js";
+import { findCredential } from "./credentials.js";
 import { asJSON, fitContext, isObject } from "./details.js";
 
 /** @import { Locking } from "../byline-redux.js" */
@@ -16,12 +16,8 @@ export function unmarked({ meta: marked, ...fields }) {
   return Object.keys(meta).length > 0 ? { ...fields, meta } : fields;
 }
 
-/**
- * @param {any} action
- * @throws {TypeError} if it cannot be written as JSON
- */
-export function packAction(action) {
-  const { type, payload, meta, ...fields } = asJSON(action).value;
+/** @param {any} json an action that has been written as JSON */
+export function packAction({ type, payload, meta, ...fields }) {
   const isStandardError = fields.error === undefined || typeof fields.error === "boolean";
   const error = isStandardError ? fields.error : Boolean(fields.error);
   if (isStandardError) delete fields.error;
@@ -40,13 +36,14 @@ export function unpackAction({ meta: { bylineFields, ...meta }, error, ...action
 export const objectOrEmpty = (value) => (isObject(value) && !Array.isArray(value) ? value : {});
 
 /**
- * What colleagues get of a start. For a flat action, `share` returns the fields instead of a payload.
- * @param {any} action
- * @param {Locking["share"]} share
+ * What stores get of an action. For a flat action, `share` returns the fields instead of a payload.
+ * @type {(action: any, share: Locking["share"]) => any}
  */
-function sharedPart(action, share) {
+export function sharedPart(action, share) {
   if (!share) return action;
-  return "payload" in action ? { payload: share(action) } : objectOrEmpty(share(action));
+  const { type, error } = action;
+  if (!("payload" in action)) return { ...objectOrEmpty(share(action)), type };
+  return { type, payload: share(action), ...(error && { error: true }) };
 }
 
 /**
@@ -58,17 +55,22 @@ function sharedPart(action, share) {
  */
 export function contextOf(action, share, warn) {
   const { type } = action;
-  const report = { name: "the start action", advice: "choose what they get with the option share", warn };
   try {
     const { payload, ...fields } = sharedPart(unmarked(action), share);
     delete fields.type;
-    const standard = withoutCredentials({ type, payload }, report).copy;
-    if (Object.keys(fields).length === 0) return fitContext(standard, warn);
+    const credential = credentialInStart({ payload }) ?? credentialInStart(fields);
+    const finding = `the start action's ${credential} looks like a credential`;
+    if (credential && !share && !action.meta?.byline?.isShared) {
+      warn(`${finding}, so stores get the default payload; choose what they get with the option share`);
+      return { type };
+    }
+    if (credential) warn(`${finding}, and every colleague can read and keep it; leave it out of the result of share`);
+    if (Object.keys(fields).length === 0) return fitContext({ type, payload }, warn);
     try {
-      return fitContext({ ...standard, fields: withoutCredentials(fields, report).copy }, warn);
+      return fitContext({ type, payload, fields }, warn);
     } catch (error) {
       if (payload === undefined) throw error;
-      const context = fitContext(standard, warn);
+      const context = fitContext({ type, payload }, warn);
       warn(`stores get only the payload of the start action: ${/** @type {Error} */ (error).message}`);
       return context;
     }
@@ -76,5 +78,17 @@ export function contextOf(action, share, warn) {
     warn(`stores get the default payload instead of the start action: ${/** @type {Error} */ (error)?.message}; `
       + "share ids instead of whole records");
     return { type };
+  }
+}
+
+/**
+ * A part that cannot be written as JSON is not sent, and `fitContext` says why.
+ * @param {object} part
+ */
+function credentialInStart(part) {
+  try {
+    return findCredential(asJSON(part).value);
+  } catch {
+    return undefined;
   }
 }

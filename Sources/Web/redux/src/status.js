@@ -78,7 +78,11 @@ function liveStatus(state, article, isCurrent) {
   const lock = findEntity(state.locks, article);
   const isHeld = lock !== undefined && isActive(lock);
   if (isHeld && !lock.holder.self) return colleagueStatus(state, lock, isCurrent);
-  if (!isCurrent || lock?.state === "unverified") return unknownStatus(lock);
+  if (!isCurrent) return unknownStatus(lock);
+  if (lock?.state === "unverified") {
+    const isOpen = ["held", "stale"].includes(findEntity(state.editing, article)?.status ?? "");
+    return { ...unknownStatus(lock), ...(isOpen && { mayConfirm: true }) };
+  }
   if (isHeld) return ownStatus(state, lock);
   return { code: "free", holder: null, label: t("Nobody is editing"), detail: "", offers: ["edit"] };
 }

@@ -9,8 +9,9 @@ import type {
   Action, Answer, Byline, BylineClient, BylineElements, Credentials, EditingDetails, Emission, EmittedAction,
   EventCreator, ExplainedAnswer, Holder, HolderAttributes, LockAttributes, LockElement, Member, NewsroomEvent,
   NewsroomState, Options, PayloadAction, Permit, RequestCreator, SetUpClient, StandardAction, StopCreator, Waiter,
-  ArticleStatus, Offer, Outage,
+  ArticleStatus, Offer, Outage, ArticleSnapshot, HeldAction, OpenArticle, OpenOptions,
 } from "byline-redux";
+import { useArticle, useOutage, useStatus } from "byline-redux/react";
 import socketDefault, { Socket, connect, io } from "byline-redux/socket";
 import type { Listener, SocketOptions } from "byline-redux/socket";
 import { createTestNewsroom } from "byline-redux/testing";
@@ -145,6 +146,27 @@ export const fromMarkup: BylineElements["byline-lock"] = { article: "budget", in
 export const floating: LockAttributes = { inline: false };
 // @ts-expect-error An article's id is no Boolean.
 export const wrong: HolderAttributes = { article: true };
+
+// MARK: open, and byline-redux/react
+
+declare const opener: BylineClient;
+const storyOptions: OpenOptions<{ title: string }, number> = {
+  load: async (id, signal) => ({ text: { title: `${id + 1} ${signal.aborted}` }, revision: 1 }),
+  save: async (id, { title }, { revision, isYield }) => `${id} ${title} ${revision} ${isYield}`,
+  user: 7, drafts: false,
+};
+const story = opener.open(7, storyOptions);
+is<OpenArticle<{ title: string }>>()(story);
+story.subscribe((snapshot) => is<ArticleSnapshot<{ title: string }>>()(snapshot));
+// @ts-expect-error The text has the type that `load` gives.
+story.setText("Budget");
+is<string | undefined>()(useArticle(opener, null, storyOptions).draft?.text.title);
+is<string | undefined>()(useArticle(opener, "budget", { load: async (id) => ({ text: id, revision: "a" }), read: true }).text);
+is<true | undefined>()(useStatus(opener, 7).mayConfirm);
+is<Outage | null>()(useOutage(opener));
+const publish: HeldAction = async ({ token }) => token + 1;
+is<ExplainedAnswer>()(await opener.whileHolding(7, publish));
+emitAction((name: string) => ({ type: "greeted", payload: { name } }), ({ payload }) => payload.name)("Ada");
 
 // MARK: byline-redux/socket
 

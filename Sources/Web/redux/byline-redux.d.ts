@@ -617,7 +617,7 @@ export interface BylineClient<Root = any> extends Byline<Root> {
   /**
    * Claims an article, loads its text, and keeps her unsaved words as a draft. The calls for one article in a tab share
    * one text, and those with `read` share another. Do not also start the article, or put it into a `<byline-lock>`.
-   * @throws if the id is invalid, or if the tab has the article open for another `user`
+   * @throws if the id is invalid, or if the tab has the article open with another `user` or `drafts`
    */
   open<Text, ID extends string | number = string>(id: ID, options: OpenOptions<Text, ID>): OpenArticle<Text>;
   /**

@@ -25,7 +25,7 @@ function articleSource(byline, id, first) {
     getSnapshot: () => article?.getSnapshot() ?? unopened,
     /** @param {() => void} listener */
     subscribe(listener) {
-      if (id === null || id === undefined) return () => {};
+      if (id === null || id === undefined || id === "") return () => {};
       const { read, title, drafts, user } = source.options;
       article = byline.open(id, {
         read, title, drafts, user,
@@ -47,7 +47,7 @@ function articleSource(byline, id, first) {
 }
 
 /** @type {(byline: BylineClient, id: string | number | null | undefined, options: OpenOptions<any, any>) => object} */
-export function useArticle(byline, id, options) {
+export function useArticle(byline, id, options = /** @type {any} */ ({})) {
   // A new source has no article yet, so a render never shows the last one's text.
   const source = useMemo(() => articleSource(byline, id, options), [byline, id, options.read, options.drafts, options.user]);
   useEffect(() => { source.options = options; });

@@ -40,6 +40,7 @@ scene("a form loads once, saves with its last callbacks, and releases when it go
 
 scene("no render pairs an id with another article's text, or a login with another's", async ({ byline, renders, show, now }) => {
   const load = async (id) => ({ text: `About ${id}`, revision: 1 });
+  await show({ id: "", load });
   await show({ id: null, load });
   assert.deepEqual([now().text, (await now().save()).outcome], [undefined, "notOpen"]);
   await show({ id: "budget", load, user: 1 });
@@ -52,6 +53,15 @@ scene("no render pairs an id with another article's text, or a login with anothe
   renders.length = 0;
   await show({ id: "budget", load, user: 2 });
   assert.deepEqual([...new Set(renders.map(({ text }) => text))], [undefined, "About budget"]);
+});
+
+scene("once drafts is false, her words are no longer stored", async ({ ada, cms, show, now }) => {
+  const options = { id: "budget", load: () => cms.stored };
+  await show(options);
+  await show({ ...options, drafts: false });
+  now().setText("Private.");
+  await show(null);
+  assert.equal((await ada.open({}, ada.tab())).now.text, "First.");
 });
 
 scene("a colleague's claim renders one row of 1,000", async ({ ada, byline, linus, createElement, render, useOutage, useStatus }) => {

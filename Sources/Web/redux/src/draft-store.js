@@ -102,12 +102,14 @@ export class DraftStore {
    * @returns {Promise<Value | null | undefined>} undefined without IndexedDB, and null after a failure
    */
   async #use(mode, body) {
+    let database;
     try {
-      const database = await (this.#database ??= this.#openDatabase());
+      database = await (this.#database ??= this.#openDatabase());
       return database && await body(database.transaction("drafts", mode).objectStore("drafts"));
     } catch (error) {
       if (!this.#hasWarned) warnDeveloper(`drafts last only as long as this tab, because IndexedDB failed: ${error}`);
       this.#hasWarned = true;
+      database?.close();
       this.#database = null;
       return null;
     }

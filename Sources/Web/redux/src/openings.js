@@ -9,7 +9,7 @@ import { articleID } from "./selectors.js";
 /** @import { OpenArticle, OpenOptions } from "../byline-redux.js" */
 /** @import { ElementParts } from "./lock-control.js" */
 
-/** @typedef {{opening: Opening, begun: Promise<void>, closed?: Promise<void>}} SharedOpening */
+/** @typedef {{opening: Opening, drafts: DraftStore, begun: Promise<void>, closed?: Promise<void>}} SharedOpening */
 
 export class Openings {
   /**
@@ -79,14 +79,15 @@ export class Openings {
   /** @type {(key: string, name: string | number, options: OpenOptions<any, any>) => SharedOpening} */
   #join(key, name, options) {
     const last = this.#shared.get(key);
-    if (last?.opening.user === String(options.user ?? "")) {
+    const drafts = options.drafts === false ? this.#passingDrafts : this.#drafts;
+    if (last?.opening.user === String(options.user ?? "") && last.drafts === drafts) {
       last.opening.callers.unshift(options);
       return last;
     }
-    if (last?.opening.callers.length) throw new Error(`${name} is open for another user in this tab; close it first`);
-    const opening = new Opening(name, options, this.#parts, options.drafts === false ? this.#passingDrafts : this.#drafts);
+    if (last?.opening.callers.length) throw new Error(`${name} is open for another user, or with another option drafts; close it first`);
+    const opening = new Opening(name, options, this.#parts, drafts);
     // The last login's save may still be running.
-    const shared = { opening, begun: Promise.resolve(last?.closed).then(() => opening.begin()) };
+    const shared = { opening, drafts, begun: Promise.resolve(last?.closed).then(() => opening.begin()) };
     this.#shared.set(key, shared);
     this.#all.add(opening);
     return shared;

@@ -94,6 +94,12 @@ test("a cut-off board does not say that a colleague is reading", () => {
   assert.equal(row({ documents: [lead], members, daemon: { cutOff: true } }).state, "you are reading it");
 });
 
+test("a held article's row names the colleagues who read it, unless it names them anyway", () => {
+  const members = [ada, grace, linus].map((one) => ({ ...one, viewing: ["budget"] }));
+  assert.equal(graces({}, { members }).state, "Grace, since 14:03; Linus is reading it");
+  assert.equal(graces({ line: [{ who: linus }] }, { members }).state, "Grace, since 14:03; Linus is waiting");
+});
+
 test("a reader who waits sees her place, and can leave the line", () => {
   const { state, verbs } = graces({ line: [{ who: linus }, { who: ada }] });
   assert.equal(state, "Grace, since 14:03; you are number 2 in line; Linus is waiting");

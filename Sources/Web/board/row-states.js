@@ -31,9 +31,9 @@ export function conflictState({ authors = [], own, others = [] }) {
  * @param {Facts} facts
  * @param {Board} board
  */
-export function freeState({ article, outside, past, modified }, { daemon, members }) {
+export function freeState({ article, outside, past, modified }, board) {
   if (outside) return markerState(outside);
-  const viewers = members.filter(({ self, viewing }) => viewing.includes(article) && (self || !daemon.cutOff));
+  const viewers = viewersOf(article, board);
   if (viewers.length) return readingState(viewers);
   const moment = modified || past?.at;
   if (!moment) return "";
@@ -44,6 +44,10 @@ export function freeState({ article, outside, past, modified }, { daemon, member
   if (!isKnown) return t("changed {when}", values);
   return isOwn ? t("you saved it {when}", values) : t("{name} saved it {when}", values);
 }
+
+/** @type {(article: string, board: Board) => Person[]} */
+const viewersOf = (article, { daemon, members }) =>
+  members.filter(({ self, viewing }) => viewing.includes(article) && (self || !daemon.cutOff));
 
 /** @param {Person[]} viewers */
 function readingState(viewers) {
@@ -77,6 +81,8 @@ function markerState({ article, program, user, since, alternatives = [] }) {
  */
 export function lockState(lock, board) {
   const others = lock.line.filter(({ who }) => !who.self).map(({ who }) => words.holder(who));
+  const isNamed = new Set([lock.holder, ...lock.line.map(({ who }) => who)].map(({ member }) => member));
+  const viewers = viewersOf(lock.article, board).filter(({ self, member }) => !self && !isNamed.has(member));
   const showsChanges = lock.holder.self || lock.state === "orphaned";
   return [
     lock.holder.self ? ownState(lock) : colleagueState(lock, board),
@@ -87,6 +93,7 @@ export function lockState(lock, board) {
     ...(lock.holder.self && lock.handover ? handoverFacts(lock.handover) : []),
     placeInLine(lock.line),
     others.length > 0 && tn("{names} is waiting", "{names} are waiting", others.length, { names: words.list(others) }),
+    viewers.length > 0 && readingState(viewers),
   ]
     .filter(Boolean)
     .join("; ");

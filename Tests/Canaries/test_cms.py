@@ -125,7 +125,7 @@ class ExampleCMS(Canary):
         write(page, "The council")
         ada.sees("Ada", "unsaved", article="budget")
         ada.stop_daemon()
-        page.sees(f"{BAR} p", "does not answer", "You can keep typing")
+        page.sees(f"{BAR} p", "Byline is not running", "You can keep typing")
         page.paste(" voted.")
         page.click(f"{BAR} [data-verb=confirm]")
         page.sees(f"{BAR} p", "You are editing without a lock")

@@ -82,7 +82,7 @@ def elements(ada, grace):
         page.sees(f"{BAR} p", text)
         page.sees(f"{BAR} [data-verb=ask]", button)
     ada.stop_daemon()
-    page.sees(f"{BAR} p", "Byline antwortet nicht")
+    page.sees(f"{BAR} p", "Byline läuft nicht")
     set_language("es")
     start_daemon(ada)
     page.sees(f"{BAR} [data-verb=ask]", "Pedir")

@@ -234,7 +234,7 @@ def without_a_lock(ada, grace):
 
     ada.stop_daemon()
     page.open("", "offline")
-    page.sees(f"{BAR} p", "does not answer")
+    page.sees(f"{BAR} p", "Byline is not running")
     assert not page.texts(f"{BAR} [data-verb]")
     for query, text in (("checks", "Mine."), ("checks&load", "Loaded.Mine.")):
         page.go(f"{SITE}/?{query}")

@@ -44,5 +44,5 @@ scene("a failure is an answer, and leaves no lock", async ({ ada }) => {
   for (const id of ["..", undefined]) assert.match((await byline.whileHolding(id, assert.fail)).text, /id/);
   ada.daemon.break();
   await pass(500);
-  assert.match((await byline.whileHolding("budget", assert.fail)).editorText, /^The daemon does not answer/);
+  assert.match((await byline.whileHolding("budget", assert.fail)).editorText, /^Byline is not running/);
 });

@@ -166,7 +166,7 @@ for (const serverChecksBase of [false, true]) {
     form.setText("Offline.");
     has(form, { state: "offline", mayType: true });
     assert.equal((await settled(form.beginSave(), 4000)).isDone, false);
-    assert.match(form.now.message, /^Your text was not saved\. The daemon does not answer/);
+    assert.match(form.now.message, /^Your text was not saved\. Byline is not running/);
     ada.daemon.mend();
     await pass(6000);
     await form.save();

@@ -15,7 +15,7 @@ import { lockPath } from "./http.js";
 import { asSentence, joinSentences, t } from "./language.js";
 import { Permits } from "./permits.js";
 import { compareRevision, recordSave, reportChanges } from "./reports.js";
-import { articleStatus } from "./status.js";
+import { articleStatus, newerSaveText } from "./status.js";
 import { StepLoop } from "./step-loop.js";
 
 /** @import { ExplainedAnswer as Answer, Editing, EditingDetails, Lock, NewsroomEvent } from "../byline-redux.js" */
@@ -52,6 +52,8 @@ const awayTimeout = 3000;
 /** Milliseconds that a granted start waits for the store to show the lock. */
 const eventTimeout = 1000;
 
+const keepCopyAdvice = () => t("Keep a copy of your text, and reload the article.");
+
 export class Article {
   /** @type {string | null} */
   session = null;
@@ -68,6 +70,8 @@ export class Article {
    * @type {string | null}
    */
   #refusal = null;
+  /** Whether the editor ended her last claim herself. */
+  #wasGivenUp = false;
   /** Saves in progress, which keep the article open. */
   #saves = 0;
   /** Claims in a row that found the session closed, although the stream has kept it all the time. */
@@ -137,7 +141,8 @@ export class Article {
     if (this.lock?.state === "pending") return { ...state, status: "pending" };
     if (!this.#claim.grant || !base.isChecked) return { ...state, status: "claiming" };
     if (this.changes.isYielding) return { ...state, status: "yielding" };
-    return { ...state, status: base.staleness ? "stale" : "held", text: base.staleness };
+    if (!base.staleness) return { ...state, status: "held" };
+    return { ...state, status: "stale", text: joinSentences(newerSaveText(base.hasNewerSave), keepCopyAdvice()) };
   }
 
   get #lockText() {
@@ -149,8 +154,11 @@ export class Article {
   get #lossText() {
     const news = this.#context.lockOf(this.id)?.holder.self
       ? [t("You have this article again.")] : [t("You no longer have this article."), this.#lockText];
-    return joinSentences(...news, t("Keep a copy of your text, and reload the article."));
+    return joinSentences(...news, this.#needsCopy && keepCopyAdvice());
   }
+
+  /** An app that reports no changes may have some. */
+  get #needsCopy() { return !this.#wasGivenUp || this.changes.state !== "unchanged"; }
 
   /** This tab's lock: from the store, or from the grant until the store has it. */
   get lock() {
@@ -309,7 +317,8 @@ export class Article {
     if (event === "moved" && goesOn === "here" && session === this.session) this.#claim.restoreContext();
     if (this.session && (isLost || isGivenUp)) {
       const lock = this.#context.lockOf(this.id);
-      const advice = `${text}; keep a copy of your text, and reload the article before you edit it`;
+      this.#wasGivenUp = isGivenUp;
+      const advice = `${text}; ${this.#needsCopy ? "keep a copy of your text, and " : ""}reload the article before you edit it`;
       this.#giveUp({ ...notDone("refused", advice), refusal: lock ? "heldByOther" : "superseded", lock }, isLost);
     }
   }
@@ -406,6 +415,7 @@ export class Article {
       this.base.observeLock(answer.lock, this.memory.now);
       this.#claim.noteGrant(answer, given, interruptions);
       [this.loss, this.#misses] = [null, 0];
+      this.#wasGivenUp = false;
       this.memory.keep(this.id, this.base, answer.lock);
       const { revision, isInDoubt } = this.base;
       const isLatest = latest && answer.lock.claim === this.#claimOfLatest;

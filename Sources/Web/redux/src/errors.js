@@ -36,8 +36,9 @@ const causes = (t) => ({
     + "connections to the daemon; close some of them"),
   localNetworkDenied: t("The browser does not let this page reach Byline. Allow access to the local "
     + "network (or to apps on this device) in the site settings"),
-  localNetworkPrompt: t("The daemon does not answer. If the browser asks for access to the local network "
-    + "(or to apps on this device), allow it; otherwise start bylined"),
+  // Translators: "Remember" begins the label of the checkbox in Firefox's question.
+  localNetworkPrompt: t("Byline does not answer. If the browser asks for access to the local network (or to apps on "
+    + "this device), allow it, and in Firefox choose Remember. Otherwise choose Byline in the application menu"),
   insecureOrigin: t("The daemon does not answer, or the browser blocks it because this page does not use "
     + "HTTPS. Serve the page over HTTPS, and check that bylined runs"),
   originNotAllowed: t("Byline does not allow this page yet. If it is your CMS, choose Byline in the application "
@@ -49,16 +50,18 @@ const causes = (t) => ({
     + "Byline board opens in this browser"),
   gatewayOriginNotAllowed: t("Your newsroom does not allow this page to use Byline. Ask your administrator to "
     + "allow {origin}", { origin: globalThis.location?.origin }),
-  noAnswer: t("The daemon does not answer. If it was stopped, start bylined again"),
 });
 
 const englishCauses = causes(untranslated);
+
+const noAnswer = "The daemon does not answer. If it was stopped, start bylined again";
 
 /**
  * Programs and other tabs get a cause in English, and only labels and the elements translate it.
  * @param {string} cause
  */
 export function translatedCause(cause) {
+  if (cause === noAnswer) return `${t("Byline is not running.")} ${t("Choose Byline in the application menu.")}`;
   const code = Object.keys(englishCauses).find((one) => englishCauses[one] === cause);
   return code ? causes(t)[code] : cause;
 }
@@ -89,7 +92,7 @@ export function codeOf(error) {
  */
 export function causeOf(error) {
   if (error instanceof Refused && error.code !== "unauthorized") return error.message;
-  return englishCauses[codeOf(error) ?? ""] ?? englishCauses.noAnswer;
+  return englishCauses[codeOf(error) ?? ""] ?? noAnswer;
 }
 
 /** @type {(error: unknown) => Status} */
@@ -136,12 +139,13 @@ async function isBlockedByPolicy(url) {
  * Finds out whether the browser caused a failure, which `fetch` does not reveal.
  * @param {unknown} error
  * @param {string} url the daemon's
+ * @param {boolean} hasConnected whether the daemon has ever answered this page
  * @param {() => Promise<boolean>} answersOtherOrigins
  */
-export async function diagnose(error, url, answersOtherOrigins) {
+export async function diagnose(error, url, hasConnected, answersOtherOrigins) {
   // The daemon's own pages need no permission.
   if (!url || !(error instanceof Object)) return;
-  const isDisallowed = error instanceof TypeError && await answersOtherOrigins();
+  const isDisallowed = error instanceof TypeError && !hasConnected && await answersOtherOrigins();
   if (error instanceof TypeError && await isBlockedByPolicy(url)) {
     diagnoses.set(error, "blockedByPolicy");
     return;
@@ -150,6 +154,8 @@ export async function diagnose(error, url, answersOtherOrigins) {
     diagnoses.set(error, isDisallowed ? "gatewayOriginNotAllowed" : await whyGatewayIsSilent());
     return;
   }
+  // A CMS on the intranet needs neither HTTPS nor a permission, although the browser calls the permission denied.
+  if (hasConnected && !globalThis.isSecureContext) return;
   const host = globalThis.location?.hostname;
   const isRemotePage = host !== undefined && !loopbackHost.test(host);
   const permission = await localNetworkPermission("loopback-network");

@@ -74,8 +74,12 @@ export class Follower {
     const { link } = this.#context;
     const until = Math.min(freshUntil, at + freshFor);
     if (mayHavePassed(freshFor, at) || status.status === "connecting") return;
-    // The leader's token may have expired while this tab's is good.
-    if (status.status === "refused" && !mayHavePassed(freshFor, this.#caughtUp)) return this.#takeOver();
+    // The leader's token may have expired while this tab's is good, and Firefox may allow one tab only.
+    const isBlocked = status.code?.startsWith("localNetwork");
+    const mayFailAlone = isBlocked || status.status === "refused";
+    if (mayFailAlone && !mayHavePassed(freshFor, this.#caughtUp)) return this.#takeOver();
+    // The leader learns of its obstacle only after a timeout, so this tab must try again.
+    if (isBlocked) return this.#catchUp();
     if (status.status !== "live") return link.interrupt(status);
     if (until <= Date.now()) return;
     if (link.distanceTo(position) <= 0) link.confirm(until, sessions);

@@ -80,7 +80,8 @@ export class HTTPClient {
       return await abortable(exchange(), signal).finally(() => clearTimeout(timer));
     } catch (error) {
       const isCancelled = error instanceof DOMException && error.name === "AbortError";
-      if (!isCancelled && !(error instanceof Refused)) await diagnose(error, this.#url, () => this.#probe());
+      const isExplained = isCancelled || error instanceof Refused;
+      if (!isExplained) await diagnose(error, this.#url, this.#hasConnected, () => this.#probe());
       throw error;
     }
   }
@@ -122,9 +123,9 @@ export class HTTPClient {
    */
   attribute(error) { return attribute(error, this.#url); }
 
-  /** Whether a daemon that has never answered this page answers a request without CORS. */
+  /** Whether the daemon answers a request without CORS. */
   async #probe() {
-    if (this.#hasConnected || !globalThis.location) return false;
+    if (!globalThis.location) return false;
     const signal = AbortSignal.timeout(1000);
     return abortable(this.#fetch("/v1/locks", { mode: "no-cors", signal }), signal)
       .then((response) => response.type === "opaque", () => false);

@@ -3,7 +3,9 @@
 import { joinSentences, t } from "./language.js";
 import { findEntity } from "./reducer.js";
 import { createSelectors } from "./selectors.js";
-import { absenceText, articleStatus, currentOutage, hasUnsavedChanges, mayBeUnsaved, named } from "./status.js";
+import {
+  absenceText, articleStatus, currentOutage, hasUnsavedChanges, mayBeUnsaved, named, newerSaveText,
+} from "./status.js";
 
 /** @import { ArticleStatus, Handover, Lock, NewsroomEvent, NewsroomState, Offer } from "../byline-redux.js" */
 
@@ -127,8 +129,7 @@ function outdatedView({ step, hasNewerSave, hasOwnText, mayKeepText, isConfirmin
       text: t("Replace your text with the current one? Your unsaved changes will be lost, unless you copy them first."),
     };
   }
-  const cause = hasNewerSave ? t("A newer text has been saved.") : t("A newer text may have been saved.");
-  const news = step === "load" ? t("The article is yours now.") : cause;
+  const news = step === "load" ? t("The article is yours now.") : newerSaveText(hasNewerSave);
   const advice = mayKeepText
     ? t("You can keep your text, but you can save it only if nobody has saved a newer one.") : copyAdvice();
   /** @type {[string, string][]} */

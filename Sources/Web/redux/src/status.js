@@ -23,6 +23,10 @@ export const isActive = (lock) => lock.state !== "orphaned" || mayBeUnsaved(lock
 export const named = ({ editor, agent }) =>
   ({ name: agent ? t("{name}'s agent {agent}", { name: editor, agent }) : editor });
 
+/** @param {boolean} [isKnown] whether a later save is known, and not only possible */
+export const newerSaveText = (isKnown) =>
+  (isKnown ? t("A newer text has been saved.") : t("A newer text may have been saved."));
+
 /** @type {(state: NewsroomState, article: string) => NewsroomEvent | undefined} */
 export const openRequest = ({ questions }, article) =>
   Object.values(questions.entities).find((question) => question.article === article);

@@ -18,16 +18,16 @@ import Testing
         settings.all.first { $0.name == name }
     }
 
-    @Test func `a file over 1 MiB is refused unread`() throws {
+    @Test func `a file over 64 KiB is refused unread`() throws {
         let file = URL.temporaryDirectory.appending(path: UUID().uuidString)
-        try Data(repeating: 0x0a, count: 1_048_577).write(to: file)
+        try Data(repeating: 0x0a, count: 65_537).write(to: file)
         defer { try? FileManager.default.removeItem(at: file) }
         let link = file.appendingPathExtension("link")
         try FileManager.default.createSymbolicLink(at: link, withDestinationURL: file)
         defer { try? FileManager.default.removeItem(at: link) }
         for path in [file.path, link.path] {
             let error = #expect(throws: Obstacle.self) { try SettingsFile.text(at: path) }
-            #expect(error?.description.contains("over 1 MiB") == true)
+            #expect(error?.description.contains("over 64 KiB") == true)
         }
     }
 

@@ -28,6 +28,12 @@ import Testing
         #expect(taken.codes == ["port-taken"])
     }
 
+    @Test func `a daemon that refuses the doctor is not said to be stopped`() throws {
+        let report = try diagnose { $0.daemon = .failed("the daemon has 512 open connections") }
+        #expect(report.findings.map(\.editorText) == ["The daemon has 512 open connections."])
+        #expect(!report.findings[0].cause.contains("not running"))
+    }
+
     @Test func `an address that refuses a running daemon's port may be in use twice`() throws {
         let report = try diagnose(.colleague { $0.tcp = .refused })
         #expect(report.codes == ["address-conflict"])

@@ -92,6 +92,21 @@ import Testing
         }
     }
 
+    @Test func `a used code is refused while no admin's machine runs`() throws {
+        let cluster = rivals()
+        cluster.crash(0)
+        for newcomer in [3, 4] {
+            cluster.start(newcomer)
+            cluster.run(.seconds(10))
+        }
+        #expect((1...3).allSatisfy { cluster[$0].state.roster.provisional == [cluster[3].member] })
+        #expect(cluster[4].state.membership.keyring.newsroomKey == nil)
+        guard case .refused(.inviteUsed, _) = cluster[4].state.peers.joinProgress else {
+            Issue.record("\(cluster[4].state.peers.joinProgress)")
+            return
+        }
+    }
+
     @Test func `only an admin can withdraw an invite, which then admits nobody`() throws {
         let cluster = rivals()
         for invite in cluster[0].state.roster.usesLeft.keys {

@@ -46,6 +46,7 @@ import Testing
         claim.handover = Handover(from: id, changes: claim.changes, note: note)
         claim.yielded = .max
         claim.takesBack = true
+        claim.isByHand = true
         if policy == .advisory {
             claim.isEstablished = true
             claim.wasCutOff = true

@@ -24,7 +24,8 @@ struct Overview {
                 "Or choose Byline in the application menu, which does both in your browser.",
             ])
         }
-        let (lines, locks) = try await home.ask { client -> ([String], [Lock]?) in
+        let (lines, locks, members) = try await home.ask {
+            client -> ([String], [Lock]?, [Presence]) in
             let first = try await client.status()
             if !first.cutOff || [.listening, .syncing].contains(first.cutOffReason) {
                 try await Progress.during("finding out who is here") {
@@ -36,7 +37,7 @@ struct Overview {
             async let members = client.presence()
             let status = try await client.status()
             if let caveat = status.caveat, caveat.isRemoval {
-                return (["\(status.name): \(caveat.text)."], nil)
+                return (["\(status.name): \(caveat.text)."], nil, [])
             }
             let hasOtherWarnings = status.warnings.contains { $0 != status.caveat?.text }
             let warning = hasOtherWarnings ? ["There are warnings: see `byline status`."] : []
@@ -45,7 +46,7 @@ struct Overview {
             let present = try await members
             let news = try await requests(all, status, present) + self.news(notices) + alerts
             let advice = missingFolders(present, in: location) + warning
-            return ([newsroom(status, present)] + fitting(news) + advice, all)
+            return ([newsroom(status, present)] + fitting(news) + advice, all, present)
         }
         let names = ((try? await LocalConflict.all(in: location)) ?? []).map(\.article)
         let conflicts =
@@ -56,7 +57,7 @@ struct Overview {
             // Two blank lines, the last line and the shell's prompt need room too.
             let room = screen.lines - height(of: lines + conflicts) - 4
             let table = NewsroomView.table(
-                of: locks, within: (room, screen.columns), now: Clock.now())
+                of: locks, among: members, within: (room, screen.columns), now: Clock.now())
             try Output.write((table + [""]).map { $0 + "\n" }.joined())
         }
         try Output.lines(["Run `byline help` to list all commands."])
@@ -119,7 +120,8 @@ struct Overview {
         let people = Dictionary(grouping: others) { $0.person ?? $0.member }.values
         let present = people.compactMap { $0.first { $0.state == .here } }
         let here = present.map { person in
-            let hasNamesake = people.count { $0[0].editor == person.editor } > 1
+            let hasNamesake =
+                people.count { $0[0].editor.lowercased() == person.editor.lowercased() } > 1
             return hasNamesake ? "\(person.editor) on \(person.device)" : person.editor
         }.sorted()
         let absent = people.count - here.count
@@ -133,8 +135,7 @@ struct Overview {
     }
 
     private func requests(_ locks: [Lock], _ status: Status, _ members: [Presence]) -> [String] {
-        let words = Wording(
-            about: "", members: members.map { ($0.editor, $0.device) }, language: "en")
+        let words = Wording(naming: members)
         let mine = locks.filter { $0.holder.isSelf && $0.state != .pending }
         Output.keepWhole(mine.map(\.article))
         var lines: [String] = []
@@ -146,7 +147,7 @@ struct Overview {
             for waiter in lock.line where waiter.asks {
                 let request = lock.article + (waiter.message.map { ", \"\($0)\"" } ?? "")
                 let time = waiter.askedAt.map { "\($0.minute(now: Clock.now())): " } ?? ""
-                let asker = words.subject(waiter.who)
+                let asker = words.name(waiter.who)
                 lines.append("\(time)\(asker) would like \(request) (see `byline answer`).")
             }
         }

@@ -1710,7 +1710,7 @@ components:
         language: { type: string, description: 'The language of every `editorText`, such as de' }
         cutOffReason:
           type: string
-          examples: [listening, sleeping, unheard, syncing, behind, noMajority, suspectedPartition, unreachable, awaitingGateway, hearsNobody]
+          examples: [listening, sleeping, unheard, syncing, behind, noMajority, colleaguesMoved, hubSilent, suspectedPartition, unreachable, awaitingGateway, hearsNobody]
           description: |
             Why this machine is cut off:
             - `listening`: The daemon started or woke less than 5 s ago.
@@ -1718,6 +1718,8 @@ components:
             - `unheard`: The daemon hears colleagues, but they do not hear it.
             - `syncing`: It is heard, but has not synced yet.
             - `noMajority`: Under the policy quorum, it reaches no majority.
+            - `colleaguesMoved`: No colleague is heard, and a machine announces that it has moved to a new newsroom.
+            - `hubSilent`: No colleague is heard, and neither is the always-on member at a configured address on another network.
             - `suspectedPartition`: Several colleagues vanished together. Two laptops that were closed within 10 s can look like that; if they did leave, restart the daemon. Without logind, or if the network goes down first, a sleep is not announced, and counts as vanishing.
             - `unreachable`: A colleague's daemon answers only mDNS. Behind a router that reflects mDNS, a daemon that has vanished seems to answer for up to two minutes.
             - `behind`: This machine has missed a colleague's change, and has no TCP link over which to fetch it.

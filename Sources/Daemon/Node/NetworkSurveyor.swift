@@ -69,6 +69,15 @@ public final class NetworkSurveyor: NodeSurveyor {
         }
     }
 
+    /// Returns where a host is, or passes that to `resolved` if `host` is a name.
+    public func locate(_ host: String, resolved: @escaping @Sendable (HostPlace) -> Void)
+        -> HostPlace?
+    {
+        guard HostPlace.isName(host) else { return HostPlace(ofAddress: host) }
+        queue.async { HostPlace(ofName: host).map(resolved) }
+        return nil
+    }
+
     private func query(_ members: [MemberID], of newsroom: NewsroomID) -> [MemberID] {
         guard usesMDNS else { return [] }
         let tags = members.map { "\(MemberTag($0, in: newsroom))" }

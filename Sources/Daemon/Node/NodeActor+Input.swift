@@ -40,6 +40,7 @@ extension NodeActor {
             logger.debug(
                 "link up",
                 metadata: ["peer": "\(peer)", "at": "\(endpoint)", "dialled": "\(isDialled)"])
+            locateIfNew(endpoint.host)
             dispatch(.linkUp(link, peer, endpoint, isDialled: isDialled))
         case .linkDown(let link, let reason, let isClosedByPeer):
             logger.debug("link down", metadata: ["link": "\(link.number)", "why": "\(reason)"])
@@ -51,9 +52,12 @@ extension NodeActor {
             logger.debug("dropped by the transport", metadata: ["why": "\(reason)"])
         case .interfacesChanged(let names):
             logger.info("interfaces in use", metadata: ["names": "\(names)"])
-        case .cardsChanged(let interfaces): dispatch(.cardsChanged(interfaces))
+        case .cardsChanged(let interfaces):
+            locateAllAgain()
+            dispatch(.cardsChanged(interfaces))
         case .networkChanged:
             logger.info("this machine may be on another network")
+            locateAllAgain()
             dispatch(.networkChanged)
         case .interfacesLeftOut(let names):
             // Container interfaces come and go, so warn only once.
@@ -74,7 +78,9 @@ extension NodeActor {
                 return
             }
             let message = try decoded(envelope)
-            if !message.isEmpty { dispatch(.datagram(message, from: endpoint)) }
+            guard !message.isEmpty else { return }
+            locateIfNew(endpoint.host)
+            dispatch(.datagram(message, from: endpoint))
         } catch {
             count(error)
         }

@@ -1,5 +1,6 @@
 internal import NIOCore
 public import Newsroom
+internal import Redux
 internal import Replication
 internal import Transport
 
@@ -29,6 +30,25 @@ extension NodeActor {
 
     func identifyNetwork(of peer: Endpoint) {
         surveyor?.identify(peer) { self.report(.networkIdentified($0)) }
+    }
+
+    /// Returns the action that tells the core where a host is; nil if it knows that. A host keeps its
+    /// place while no route leads there, so that an own address stays own without a cable.
+    func location(of host: String) -> Action? {
+        let place = surveyor?.locate(host) { self.report(.hostLocated(host, $0)) }
+        guard let place, place != store.ask({ $0.peers.hostPlaces[host] }) else { return nil }
+        return .hostLocated(host, place)
+    }
+
+    func locateIfNew(_ host: String) {
+        guard store.ask({ $0.peers.hostPlaces[host] == nil }) else { return }
+        if let action = location(of: host) { dispatch(action) }
+    }
+
+    func locateAllAgain() {
+        for host in store.state.peers.hostPlaces.keys.sorted() {
+            if let action = location(of: host) { dispatch(action) }
+        }
     }
 
     /// Dispatches an action on a later turn of the loop. Any thread may call it.

@@ -311,8 +311,7 @@ public actor NodeActor {
                 clock.schedule(after: NewsroomLimits.ackBatchDelay, on: eventLoop) {
                     self.assumeIsolated { $0.dispatch(.gathered) }
                 }
-            case .dial(let endpoint):
-                transport?.dial(endpoint)
+            case .dial(let endpoint): dial(endpoint)
             case .probePath(let peer): probePath(to: peer)
             case .surveyNetwork: surveyNetwork(store.state)
             case .identifyNetwork(let peer): identifyNetwork(of: peer)
@@ -333,6 +332,15 @@ public actor NodeActor {
                 }
             }
         }
+    }
+
+    /// A hub that does not answer has no link or datagram, so each dial locates a configured host.
+    private func dial(_ endpoint: Endpoint) {
+        transport?.dial(endpoint)
+        guard store.state.peers.configuredPeers.contains(where: { $0.endpoint == endpoint }),
+            let action = location(of: endpoint.host)
+        else { return }
+        store.enqueue(TimedAction(at: clock.now, action))
     }
 
     /// Multicasts a message. Parts too large for a datagram travel only over links.

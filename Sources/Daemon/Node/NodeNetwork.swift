@@ -38,4 +38,7 @@ public protocol NodeSurveyor: Sendable {
     func probePath(to peer: Endpoint, completion: @escaping @Sendable (Bool) -> Void)
     /// Calls `completion` if this machine shares a network with `peer`.
     func identify(_ peer: Endpoint, completion: @escaping @Sendable (NetworkID) -> Void)
+    /// Returns where a host is; nil if no route leads there. For a host name it returns nil, and
+    /// calls `resolved` later.
+    func locate(_ host: String, resolved: @escaping @Sendable (HostPlace) -> Void) -> HostPlace?
 }

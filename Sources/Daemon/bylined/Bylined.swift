@@ -23,7 +23,7 @@ struct Bylined: AsyncParsableCommand {
               1  could not start or continue; the last line of the log gives the cause
               64 invalid usage
               74 could not write to standard output, for example this help
-              78 the database is damaged, foreign or newer, or another machine uses the home
+              78 the database or the key is unusable, or another machine uses the home
             """,
         version: "bylined \(Version.current)",
         subcommands: [
@@ -164,7 +164,8 @@ struct Bylined: AsyncParsableCommand {
                 try await daemon.run()
             } catch let error as StorageError {
                 switch error {
-                case .damaged, .foreign, .newer, .lockedElsewhere:
+                case .damaged, .empty, .foreign, .newer, .keyMissing, .keySize, .otherMember,
+                    .otherNewsroom, .lockedElsewhere:
                     throw LastingFailure(description: error.description)
                 default: throw error
                 }

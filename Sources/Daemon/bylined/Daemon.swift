@@ -161,7 +161,6 @@ struct Daemon {
         return {
             [
                 unusual.map { DaemonWarning(.unusualPort, $0) }, discovery.warning,
-                discovery.moveWarning,
                 metrics?.warning.map { DaemonWarning(.metricsUnavailable, $0) },
                 seats?.warning.map { DaemonWarning(.gatewayUnavailable, $0) },
             ].compactMap(\.self)

@@ -100,7 +100,7 @@ public enum Run {
             .setup(.found),
             [
                 .value(.members, Int64(known)), .value(.invited, Int64(count)),
-                .flag(.strict, if: seed % 7 == 0),
+                .flag(.strict, if: seed % 7 == 0), .flag(.shared, if: seed % 11 < 4),
             ])
         let editors = Editors(runner, seed: seed)
         let articles = editors.articles
@@ -136,7 +136,7 @@ public enum Run {
             DurableFacts(), SavePermission(), LastRevisions(), Usefulness(), Liveness(),
             EffectOrder(), Revivals(), Winners(), MissedWrites(), ClaimState(),
             UnsavedLocks(), ReportedSaves(), Exclusivity(), AloneEvidence(), Removals(),
-            SameActions(), ColleaguesWork(), Forks(),
+            SameActions(), ColleaguesWork(), Forks(), Housemates(),
         ]
     }
 }

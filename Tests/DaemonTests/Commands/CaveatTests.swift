@@ -62,7 +62,7 @@ import Testing
         case .removed: try await grace.byline("remove Ada --yes")
         case .colleaguesMoved:
             await grace.shutDown()
-            warn([.colleaguesMoved: "your colleagues may have moved"])
+            await ada.hearOfMove()
         case .unableToSync:
             warn([.syncStalled: "it has stalled", .cannotSync: "this machine cannot sync"])
         }

@@ -106,7 +106,7 @@ import Testing
         async throws
     {
         let said = try await run("claim '\(desk.root)/\(directory)'")
-        #expect(said.errors.contains("locks none of its files"), "\(said)")
+        #expect(said.status == 64 && said.errors.contains("locks none of its files"), "\(said)")
         #expect(said.errors.contains("/*") == (directory == "."), "\(said)")
     }
 

@@ -111,9 +111,13 @@ import Testing
         let root = office.world.directory + "/Texts"
         try Command.run("sh", "-c", "mkdir -p $0/politics; echo Articles > $0/.byline", root)
         let claim = try await ada.command("claim", root + "/politics")
-        #expect(claim.status == 0)
+        #expect(claim.status == 64)
         #expect(
             ["none of its files", budget, "politics/*"].allSatisfy { claim.errors.contains($0) })
+        let both = try await ada.command("claim", root + "/politics", "ferry")
+        #expect(both.status == 0 && both.errors.contains("none of its files"))
+        let held = try await ada.client.locks().map(\.article)
+        #expect(held.contains("ferry") && !held.contains { $0.hasSuffix("politics") })
     }
 
     @Test func `namesakes are told how to link their machines`() async throws {

@@ -107,6 +107,7 @@ private final class FencedStore {
         ("", #"{"revision": "1"}"#, 409), ("", #"{"revision": ""}"#, 409),
         ("", #"{"revision": null, "base": null}"#, 200),
         ("", #"{"revision": "2", "form": "f", "sequence": 3, "signal": {}, "agent": "a"}"#, 200),
+        ("", #"{"revision": "2", "form": "f", "sequence": "3"}"#, 200),
     ])
     func `a check refuses a revision that it would not compare`(
         query: String, body: String, status: Int

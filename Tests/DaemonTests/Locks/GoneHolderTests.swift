@@ -1,6 +1,11 @@
 import BylineClient
+import Newsroom
+import Node
+import Replication
 import TestSupport
 import Testing
+
+@testable import NewsroomAPI
 
 /// What Ada is told about an article whose holder is gone.
 @Suite(.long, .timeLimit(.minutes(3))) struct GoneHolderTests {
@@ -48,6 +53,27 @@ import Testing
         let refused = try await linus.claim("ferry").text
         #expect(refused.contains("it passes to Ada, who is next in line, in 15 s"))
         try await office.agree(that: "Ada", holds: "ferry", within: .seconds(17))
+    }
+
+    @Test func `a wait that times out still says that the holder is gone`() {
+        var refusal = LockAnswer(.refused, "", lock: nil, refusal: .heldByOther)
+        refusal.holderGone = true
+        #expect(refusal.afterTimeout.holderGone == true)
+    }
+
+    @Test func `a file that she has claimed by hand counts as possibly unsaved`() async throws {
+        await linus.run?.newsroom.node.dispatch(
+            .command(RequestID(.max), .setFolders([try Text("Articles", limit: 8)], nil)))
+        await office.advance(by: .seconds(1))
+        try await grace.hold("Articles/ferry.md")
+        #expect(try await ada.lock(of: "Articles/ferry.md")?.changes == nil)
+        try await crash()
+        for _ in ["before the lock is orphaned", "and after"] {
+            let answer = try await ada.claim("Articles/ferry.md")
+            #expect(answer.outcome == .refused && answer.lock?.changes?.state == .possiblyUnsaved)
+            #expect(answer.editorText?.contains("Only a take-over gets it") == true)
+            await office.advance(by: .seconds(20))
+        }
     }
 
     @Test func `no time is promised while there are unsaved changes`() async throws {

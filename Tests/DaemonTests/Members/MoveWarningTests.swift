@@ -1,15 +1,9 @@
 import BylineClient
-import Synchronization
 import TestSupport
 import Testing
 
 /// What a machine says when another one announces that it has left for a new newsroom.
 @Suite(.long, .timeLimit(.minutes(3))) struct MoveWarningTests {
-    private func announceMove(to machine: TestDaemon) {
-        let warning = DaemonWarning(.colleaguesMoved, "they may have moved")
-        machine.networkWarnings.withLock { $0 = [warning] }
-    }
-
     private func notifications(of machine: TestDaemon) -> Int {
         machine.events.count { $0.name == .unprotected }
     }
@@ -22,7 +16,7 @@ import Testing
         let desktop = office.machines[1]
         try await laptop.byline("devices --add host-2")
         try await desktop.byline("devices --add host-1")
-        announceMove(to: laptop)
+        await laptop.hearOfMove()
         await office.advance(by: .seconds(5))
         #expect(try await laptop.client.status().protection?.code == .colleaguesMoved)
         #expect(notifications(of: laptop) == 0)
@@ -36,9 +30,19 @@ import Testing
         try await laptop.byline("check lead")
     }
 
+    @Test func `a machine that was left behind permits no save`() async throws {
+        let (ada, grace) = try await TestOffice.pair()
+        try await ada.hold("lead")
+        await grace.shutDown()
+        await ada.hearOfMove()
+        await ada.world.advance(by: .seconds(6))
+        try await ada.byline("check lead", exits: 6, saying: "may have moved", "--dismiss-move")
+        #expect(try await ada.status.warningDetails?.map(\.code) == [.colleaguesMoved])
+    }
+
     @Test func `a machine that hears a colleague only mentions the move`() async throws {
         let office = try await TestOffice("Ada", "Linus")
-        announceMove(to: office.ada)
+        await office.ada.hearOfMove()
         #expect(try await office.ada.claim("lead").warning == nil)
         await office.advance(by: .seconds(5))
         let status = try await office.ada.client.status()

@@ -188,4 +188,8 @@ final class MemoryTransport: NodeTransport, NodeSurveyor, @unchecked Sendable {
     func identify(_ peer: Endpoint, completion: @escaping @Sendable (NetworkID) -> Void) {
         currentNetworks.forEach(completion)
     }
+
+    func locate(_ other: String, resolved: @escaping @Sendable (HostPlace) -> Void) -> HostPlace? {
+        other == host ? .own : .onLink
+    }
 }

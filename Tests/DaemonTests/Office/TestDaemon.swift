@@ -109,6 +109,9 @@ final class TestDaemon: @unchecked Sendable {
         await world.advance(by: .zero)
     }
 
+    /// Does what its discovery does when a machine announces a move to a new newsroom.
+    func hearOfMove() async { await dispatch(.moveAnnounced(true)) }
+
     private func dispatch(_ action: Action?) async {
         if let action { await run?.newsroom.node.dispatch(action) }
         await world.settle()

@@ -25,6 +25,8 @@ package struct AnswerFacts {
     package var heard: String?
     package var askers: [Holder] = []
     package var leavesUnsavedChanges = false
+    /// Whether the disk refuses writes, which keeps this machine's changes from colleagues.
+    package var isWithheld = false
     /// Whether the holder has the caller's name, and so may be her other machine.
     package var isNamesake = false
 

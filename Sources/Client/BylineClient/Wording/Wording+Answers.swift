@@ -2,6 +2,15 @@
 extension Wording {
     /// Nil for an outcome or a refusal without a wording of its own.
     package func text(of answer: LockAnswer, _ facts: AnswerFacts = AnswerFacts()) -> String? {
+        guard let text = result(answer, facts) else { return nil }
+        return facts.isWithheld && answer.outcome != .refused ? join([text, withheld]) : text
+    }
+
+    package var withheld: String {
+        t("This machine's disk is full, so colleagues learn of this only when there is room.")
+    }
+
+    private func result(_ answer: LockAnswer, _ facts: AnswerFacts) -> String? {
         if let absence = facts.absence, let lock = answer.lock {
             return text(of: answer, whileGone: absence, lock)
         }
@@ -72,7 +81,8 @@ extension Wording {
             return [t("You withdrew your claim."), holding(lock), unsaved]
         case .released:
             let nextInLine = answer.next.map { t("{name} is next in line.", ["name": subject($0)]) }
-            return [t("You released {article}."), nextInLine ?? t("It is free."), unsaved]
+            let free = facts.isWithheld ? nil : t("It is free.")
+            return [t("You released {article}."), nextInLine ?? free, unsaved]
         case .given: return [t("You gave {article} to {name}.", next), unsaved]
         case .free: return [t("{article} is free."), detail(step(atFreeArticle: facts))]
         case .waiting:

@@ -39,13 +39,28 @@ extension Wording {
 
     func isYou(_ holder: Holder?) -> Bool { holder?.isSelf == true && holder?.agent == nil }
 
-    private func name(of member: Member) -> String {
-        let devices = Set(members.filter { $0.editor == member.editor }.map(\.device))
-        if devices == [member.device] { return member.editor }
+    /// Returns whether the editor's name, in any letter case, belongs to this machine alone.
+    package func isOnlyMachine(_ member: Member) -> Bool {
+        let name = member.editor.lowercased()
+        let namesakes = members.filter { $0.editor.lowercased() == name }
+        return namesakes.count == 1 && namesakes[0].device == member.device
+    }
+
+    package func name(of member: Member) -> String {
+        if isOnlyMachine(member) { return member.editor }
         return t("{editor} on {device}", ["editor": member.editor, "device": member.device])
     }
 }
 
 extension Holder {
     fileprivate var isNamedAsAgent: Bool { kind == .agent && !isSelf }
+}
+
+extension Wording {
+    /// The wording for a terminal that names these members, about no article.
+    package init(naming members: [Presence]) {
+        self.init(
+            terminalAbout: "", now: Timestamp(milliseconds: 0),
+            members: members.map { ($0.editor, $0.device) })
+    }
 }

@@ -90,9 +90,11 @@ package struct Wording: Sendable {
     package func place(of time: Timestamp?, in message: (Wording) -> String?) -> TextTime? {
         var marking = self
         marking.timeMark = "\0"
-        guard let time, let scalars = message(marking).map({ Array($0.unicodeScalars) }),
-            let offset = scalars.firstIndex(of: "\0")
+        guard let time, let scalars = message(marking)?.unicodeScalars,
+            let mark = scalars.firstIndex(of: "\0")
         else { return nil }
+        // The message is sent without its direction marks.
+        let offset = String(scalars[..<mark]).withoutControls.unicodeScalars.count
         return TextTime(time, offset: offset, length: self.time(time).unicodeScalars.count)
     }
 

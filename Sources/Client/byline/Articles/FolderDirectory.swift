@@ -42,7 +42,7 @@ struct FolderDirectory {
         let files = typed.quotedForShell + (typed.hasSuffix("/") ? "*" : "/*")
         // Above a folder, that pattern would name only more directories.
         let advice = isInFolder ? "run `byline claim \(files)`" : "name each of them"
-        return "\(typed) is a directory, and this claim locks none of its files; "
+        return "\(typed) is a directory, and a claim of it locks none of its files; "
             + holders.sorted().joined() + "to claim the files, \(advice)"
     }
 }

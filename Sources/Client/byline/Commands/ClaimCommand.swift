@@ -13,7 +13,8 @@ struct ClaimCommand: AsyncParsableCommand {
             give one, and verifies the lock if you are alone in the office.
 
             If you name several articles, you get all or none. The command lists those that are \
-            unavailable.
+            unavailable. A directory is no article: it is skipped, or refused if you name nothing \
+            else.
 
             With --wait, you join the line for the article and see your position. When the article \
             is released or orphaned, it passes to the member who has waited longest. You \
@@ -81,8 +82,8 @@ struct ClaimCommand: AsyncParsableCommand {
                 + (wait == nil ? "" : ", and write a duration such as 90s, 30m or 1.5h"))
     }
 
-    private func claimAll() async throws {
-        let articles = try ([argument.article] + more).map(daemon.home.articleID)
+    private func claimAll(_ words: [String]) async throws {
+        let articles = try words.map(daemon.home.articleID)
         if !daemon.json, let remark = UsageHints.remark(aboutClaiming: [argument.article] + more) {
             Output.error("byline: \(remark)")
         }
@@ -99,18 +100,28 @@ struct ClaimCommand: AsyncParsableCommand {
         }.print(json: daemon.json)
     }
 
-    private func warnOfDirectories() async throws {
+    /// Returns the arguments that name no directory. It warns of the others, or fails if none is left.
+    private func withoutDirectories() async throws -> [String] {
         let home = try daemon.home.location()
+        var words: [String] = []
+        var warnings: [String] = []
         for word in [argument.article] + more {
-            guard let directory = FolderDirectory(word, in: home) else { continue }
-            let locks = try await daemon.home.ask { try await $0.locks() }
-            Output.error("byline: warning: \(directory.claimWarning(among: locks))")
+            if let directory = FolderDirectory(word, in: home) {
+                let locks = try await daemon.home.ask { try await $0.locks() }
+                warnings.append(directory.claimWarning(among: locks))
+            } else {
+                words.append(word)
+            }
         }
+        let refusal = words.isEmpty ? warnings.popLast() : nil
+        for warning in warnings { Output.error("byline: warning: \(warning)") }
+        if let refusal { throw Failure(.usage, refusal) }
+        return words
     }
 
     func run() async throws {
-        try await warnOfDirectories()
-        guard more.isEmpty else { return try await claimAll() }
+        let words = try await withoutDirectories()
+        guard more.isEmpty else { return try await claimAll(words) }
         let article = try argument.id(in: daemon.home)
         var request = claim.request
         request.above = above

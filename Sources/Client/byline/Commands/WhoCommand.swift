@@ -59,7 +59,8 @@ struct WhoCommand: AsyncParsableCommand {
         let ordered = members.sorted { (Self.place($0), $0.editor) < (Self.place($1), $1.editor) }
         let rows = ordered.map { member in
             let name = Phrases.editor(member.editor, isSelf: member.isSelf, member.kind)
-            let hasNamesake = members.count { $0.editor == member.editor } > 1
+            let hasNamesake =
+                members.count { $0.editor.lowercased() == member.editor.lowercased() } > 1
             let state = member.state.rawValue
             let known = member.state == .here ? member.activity : nil
             let activity = Phrases.activity(known, since: member.lastActive, now: now)

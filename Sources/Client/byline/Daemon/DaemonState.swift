@@ -52,7 +52,13 @@ struct DaemonState: Encodable {
 
     init(of location: HomeLocation) async {
         let client = DaemonClient(socketPath: location.socket)
-        let status = try? await client.status()
+        var status: Status?
+        var refusal: String?
+        do {
+            status = try await client.status()
+        } catch {
+            if case .api = error { refusal = error.description }
+        }
         home = location.state
         unit = await Self.unit(of: location)
         version = status?.version
@@ -61,6 +67,9 @@ struct DaemonState: Encodable {
         if status != nil {
             daemon = .running
             advice = nil
+        } else if let refusal {
+            daemon = .unresponsive
+            advice = refusal
         } else if await client.isListening() {
             daemon = .unresponsive
             advice = "the daemon does not answer; run `byline doctor\(location.option)`"

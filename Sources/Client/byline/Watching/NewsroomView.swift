@@ -26,7 +26,8 @@ struct NewsroomView {
         // The locks come first. They leave a few lines to the members, and two to the events.
         let reserved = people(listed, max(1, size.lines / 8), size.columns, now).count + 4
         let room = size.lines - lines.count - reserved
-        lines += Self.table(of: locks, within: (room, size.columns), now: now) + [""]
+        lines += Self.table(of: locks, among: members, within: (room, size.columns), now: now)
+        lines.append("")
         // The members may use all remaining lines, but leave up to a third to the events.
         let left = size.lines - lines.count - 1
         lines += people(listed, max(1, left - min(log.count, left / 3)), size.columns, now)
@@ -71,15 +72,17 @@ struct NewsroomView {
     }
 
     /// If not all locks fit, the editor's own come first, and a last line counts the rest.
-    static func table(of locks: [Lock], within size: (lines: Int, columns: Int), now: Timestamp)
-        -> [String]
-    {
-        let machines = Dictionary(grouping: locks.map(\.holder), by: \.editor)
-            .mapValues { Set($0.map(\.member)).count }
+    static func table(
+        of locks: [Lock], among members: [Presence], within size: (lines: Int, columns: Int),
+        now: Timestamp
+    ) -> [String] {
+        let words = Wording(naming: members)
         func lines(_ shown: some Collection<Lock>) -> [String] {
-            let rows = shown.map {
-                LockRow(lock: $0, now: now, insistsOnMachine: machines[$0.holder.editor] != 1)
-            }.map { $0.main + [$0.about] }
+            let rows = shown.map { lock -> [Cell] in
+                let isPlain = words.isOnlyMachine((lock.holder.editor, lock.holder.device))
+                let row = LockRow(lock: lock, now: now, insistsOnMachine: !isPlain)
+                return row.main + [row.about]
+            }
             let more = locks.count - rows.count
             let header = ["ARTICLE", "STATE", "HOLDER", "SINCE", "ABOUT"]
             return Table.lines(header, rows, within: size.columns)
@@ -100,13 +103,16 @@ struct NewsroomView {
     private func people(_ listed: [Presence], _ room: Int, _ columns: Int, _ now: Timestamp)
         -> [String]
     {
+        let bearers = Dictionary(grouping: Self.onePerPerson(members)) { $0.editor.lowercased() }
         var names = listed.sorted { ($0.editor, $0.member) < ($1.editor, $1.member) }.map {
             member in
             let idle =
                 member.activity == .idle
                 ? " (\(Phrases.activity(.idle, since: member.lastActive, now: now)))" : ""
             let remark = member.state == .here ? idle : " (\(member.state.rawValue))"
-            let name = Phrases.editor(member.editor, isSelf: member.isSelf, member.kind)
+            let hasNamesake = !member.isSelf && bearers[member.editor.lowercased()]?.count != 1
+            let editor = hasNamesake ? "\(member.editor) on \(member.device)" : member.editor
+            let name = Phrases.editor(editor, isSelf: member.isSelf, member.kind)
             return (name + Phrases.away(member.away) + remark).withoutControls
         }
         var lines = Self.wrapped(names, at: columns)

@@ -8,6 +8,9 @@ public struct LockLayer: Hashable, Sendable {
     public private(set) var claims: ClaimLayer
     /// The wait lines, with their asks and answers.
     public internal(set) var waitQueue = WaitQueue()
+    /// The folders of all members as `followFolders` last found them; nil before that.
+    var knownFolders: Set<Text>?
+    var mayFoldersHaveChanged = true
     /// The sessions and activity of the people and programs on this machine.
     public internal(set) var sessionTable: SessionTable
     /// Unsaved changes in this member's articles, and the locks that are about to move.

@@ -83,6 +83,7 @@ extension PeerLayer {
             pathTable.forget(other)
             linkTable.addresses.stopKeeping(other)
             downProbes.forget(other)
+            whereabouts.forget(other)
             monitor.acknowledgements.forget(other)
         }
         return former
@@ -93,7 +94,10 @@ extension PeerLayer {
     /// Records that this node has all entries that a peer has.
     package mutating func recordSync(with peer: MemberID) {
         monitor.recordSync(with: peer, at: moment)
-        if !detector.ownSeats.contains(peer) { detector.recordSync() }
+        // When colleagues return after a cut, a companion has missed as much as this node.
+        let isSecondHand =
+            detector.companions.contains(peer) && !detector.hearsNobody && !reliesOnCompanions
+        if !detector.ownSeats.contains(peer), !isSecondHand { detector.recordSync() }
     }
 
     /// Records that this member has no claim left that a sync would have to confirm.

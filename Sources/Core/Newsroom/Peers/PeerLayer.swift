@@ -15,6 +15,11 @@ public struct PeerLayer: Hashable, Sendable {
     var recentCrashes: [MemberID: Crash] = [:]
     /// Whether this node is connected, alone or cut off.
     var monitor: ConnectivityMonitor
+    var whereabouts = Whereabouts()
+    /// The editor's other machines that have linked this one in return.
+    var linkedMachines: [MemberID] = []
+    /// Whether a machine announces a move to a new newsroom that the editor has not dismissed.
+    public package(set) var isMoveAnnounced = false
     /// The instances of this member's key, and the keys that are in use on two machines.
     public internal(set) var duplicateWatch = DuplicateWatch()
     var beacons: BeaconSchedule

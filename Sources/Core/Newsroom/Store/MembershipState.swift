@@ -21,7 +21,8 @@ public enum MembershipState: Hashable, Sendable {
         case .networkChanged, .networkIdentified, .sleeping: self != .outsider && self != .stopping
         case .started, .command, .datagram, .linkUp, .message, .linkDown, .dialFailed, .discovered,
             .written, .refused, .gathered, .checked, .sessionClosed, .journalAnswered,
-            .networkSurveyed, .pathProbed, .cardsChanged, .woke, .peersConfigured:
+            .networkSurveyed, .pathProbed, .cardsChanged, .woke, .peersConfigured, .hostLocated,
+            .moveAnnounced:
             true
         }
     }

@@ -44,6 +44,7 @@ extension NewsroomState {
         vote(&out)
         // After the vote, which may change whose majority counts.
         updateConnectivity(&out)
+        locking.followFolders(&out)
         locking.processHandovers(&out)
         if let due = locking.dueTakeovers() {
             for (request, command) in due { begin(command, request, &out) }
@@ -82,6 +83,8 @@ extension NewsroomState {
         case .networkSurveyed(let survey): peers.endSurvey(with: survey)
         case .networkIdentified(let network):
             peers.learnNetwork(network, &out)
+        case .hostLocated(let host, let place): peers.locate(host, at: place)
+        case .moveAnnounced(let isAnnounced): peers.isMoveAnnounced = isAnnounced
         case .sleeping: announceSleep(&out)
         // After a longer sleep, the gap in time has already triggered the resume.
         case .woke: if peers.sleepAnnounced != nil { resume(after: .zero, &out) }
@@ -201,6 +204,7 @@ extension NewsroomState {
             locking.index(keys, of: author, &out)
         }
         locking.start(keeping: kept, &out)
+        followLinkedMachines()
         stage(membership.format1Admissions(out.signing), &out)
         log.keepDurable(&out)
         sendBeacon(&out)
@@ -211,6 +215,7 @@ extension NewsroomState {
 
     private mutating func stop(_ out: inout Outbox) {
         node.isStopping = true
+        locking.flagClaimsByHand(locking.claims.heldArticles.sorted(), &out)
         log.saveLiveness(&out)
         // With `isStopping` set, this beacon is a goodbye.
         sendBeacon(&out)

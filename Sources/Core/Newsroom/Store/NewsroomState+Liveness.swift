@@ -116,6 +116,7 @@ extension NewsroomState {
     // MARK: Connectivity
 
     mutating func updateConnectivity(_ out: inout Outbox) {
+        if let changes = peers.followCompanions() { locking.follow(changes, &out) }
         if let changes = peers.updateConnectivity(isBehind: locking.claims.log.isBehindWithoutLink)
         {
             out.touched.formUnion(locking.claims.lockTable.contests.keys)
@@ -125,8 +126,16 @@ extension NewsroomState {
         locking.mutableClaims.updateVerification(&out)
     }
 
+    mutating func followLinkedMachines() {
+        let linked = locking.sessionTable.ownDevices.filter {
+            locking.claims.isSameEditor(member, $0)
+        }
+        peers.setLinkedMachines(linked)
+    }
+
     /// Expires old evidence and requests new evidence. Runs at every tick.
     mutating func monitorConnectivity(_ out: inout Outbox) {
+        followLinkedMachines()
         peers.expireEvidence()
         updateConnectivity(&out)
         let overdue = peers.beginChallenge()

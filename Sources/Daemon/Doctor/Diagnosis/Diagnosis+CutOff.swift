@@ -8,6 +8,8 @@ extension Diagnosis {
         guard let status = seen.view?.status, status.cutOff || status.connectivity == .cutOff
         else { return [] }
         let reason = status.cutOffReason?.rawValue
+        // The warning of a move is a finding of its own.
+        if reason == "colleaguesMoved" { return [] }
         guard let warning = seen.warning(.cutOff, .unknownNetwork), reason != "awaitingGateway"
         else {
             return [
@@ -32,6 +34,12 @@ extension Diagnosis {
                 fix: "Check that it routes between the two networks. If that colleague has just "
                     + "left, this ends within two minutes.")
             return [finding]
+        }
+        if reason == "hubSilent" {
+            let fix =
+                "Check the VPN or the tunnel, and that the hub runs. If it is gone for good, remove "
+                + "its address with `byline peers remove`."
+            return [Finding(.cutOff, cause: cause, fix: fix)]
         }
         if reason == "behind" {
             let fix = "Let the firewalls of this machine and of the network pass Byline's TCP port."

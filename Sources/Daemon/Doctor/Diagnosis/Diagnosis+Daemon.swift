@@ -38,7 +38,7 @@ extension Diagnosis {
             return settings + [Finding(.homeUnusable, quoting: message)]
         case (.notJoined, _): return settings + [notJoined]
         case (_, .running): return settings
-        case (_, .failed(let message)): return settings + [Finding(.noDaemon, quoting: message)]
+        case (_, .failed(let message)): return settings + [failed(message)]
         case (_, .hung(let pid)): return settings + [hung(pid)]
         case (_, .absent):
             let finding = Finding(
@@ -50,6 +50,15 @@ extension Diagnosis {
                 commands: [seen.isAlwaysOn ? "sudo byline daemon start" : seen.home.startCommand])
             return settings + [finding]
         }
+    }
+
+    /// The daemon may be running, and have refused the doctor's request.
+    private func failed(_ message: String) -> Finding {
+        var finding = Finding(
+            .noDaemon, cause: "The doctor cannot use the daemon on this machine.",
+            fix: message.asSentence)
+        finding.editorText = message.asSentence
+        return finding
     }
 
     private func homeInUse(on machine: String) -> Finding {

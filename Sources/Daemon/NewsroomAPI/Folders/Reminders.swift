@@ -57,14 +57,14 @@ struct Reminders {
     // MARK: A move to a new newsroom
 
     /// Returns one event in a run, when she works while her colleagues may have moved.
-    mutating func checkMove(_ warning: DaemonWarning?, in state: NewsroomState) -> Event? {
-        guard let warning, warning.code == .colleaguesMoved, !hasWarnedOfMove else { return nil }
+    mutating func checkMove(in state: NewsroomState) -> Event? {
+        let views = Views(state: state)
+        guard !hasWarnedOfMove, let warning = views.moveWarning, warning.code == .colleaguesMoved
+        else { return nil }
         let isViewing = !state.viewedArticles.isEmpty
         let isHolding = !state.locking.claims.heldArticles.isEmpty
         guard hasOpenedDocument || isViewing || isHolding else { return nil }
         hasWarnedOfMove = true
-        var views = Views(state: state)
-        views.haveColleaguesMoved = true
         return Event(.unprotected, warning.text) { $0.editorText = views.moveNote(in: .editor) }
     }
 

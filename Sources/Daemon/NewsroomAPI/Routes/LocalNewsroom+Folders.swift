@@ -41,8 +41,7 @@ extension LocalNewsroom {
             publish(event)
         }
         for event in folders.alerts.followHolders(in: state) { sinks.revise(event) }
-        let move = moveWarning(in: state)
-        folders.reminders.withLock { $0.checkMove(move, in: state) }.map(publish)
+        folders.reminders.withLock { $0.checkMove(in: state) }.map(publish)
         let warnings = folders.warnings(in: state).map { Views(state: state).withEditorText($0) }
         var evidence = folders.evidence(with: warnings, in: state)
         // Only the folders are judged here.

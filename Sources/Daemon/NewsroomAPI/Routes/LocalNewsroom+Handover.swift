@@ -140,12 +140,14 @@ extension Views {
             return BatchAnswer(.refused, text, answers: try answers(items))
         case .batch(let items):
             let answers = try answers(items)
+            let delay = isWithheld ? "; \(Wording.terminal.withheld)" : ""
             guard !answers.contains(where: { $0.outcome == .pending }) else {
                 return BatchAnswer(
-                    .pending, "you claimed \(names(items)), but acknowledgements are still missing",
+                    .pending,
+                    "you claimed \(names(items)), but acknowledgements are still missing\(delay)",
                     answers: answers)
             }
-            let text = "you \(isClaim ? "hold" : "released") \(names(items))"
+            let text = "you \(isClaim ? "hold" : "released") \(names(items))\(delay)"
             return BatchAnswer(isClaim ? .held : .released, text, answers: answers)
         default:
             _ = try answer(to: command, reply)

@@ -171,34 +171,14 @@ public struct LocalNewsroom: Sendable {
         if let stalled = await node.diskWarning { all.append(stalled) }
         all += sinks.hooks.problems.map { DaemonWarning(.hookProblem, $0) }
         all += board.warnings.map { DaemonWarning(.boardUnavailable, $0) }
-        let reported = portWarnings().filter { $0.code != .colleaguesMoved }
         // A move would explain the other warnings.
-        return [moveWarning(in: state)].compactMap(\.self) + all + reported
+        return [Views(state: state).moveWarning].compactMap(\.self) + all + portWarnings()
             + folders.warnings(in: state)
-    }
-
-    /// Returns the warning about an announced move. Anybody can announce one, so it is a mere
-    /// mention while a colleague is heard. Her guests and her linked machines are no colleagues.
-    func moveWarning(in state: NewsroomState) -> DaemonWarning? {
-        guard let warning = portWarnings().first(where: { $0.code == .colleaguesMoved }),
-            state.peers.connectivity != .cutOff(.listening)
-        else { return nil }
-        let views = Views(state: state)
-        let hearsColleague = state.peers.membersHere.contains {
-            !state.roster.isSeat($0) && views.person(of: $0) != views.person(of: state.member)
-        }
-        guard hearsColleague else { return warning }
-        return DaemonWarning(
-            .moveAnnounced,
-            "a machine on this network says that it has moved to a new newsroom. Ask a colleague. "
-                + "To follow, run `byline join --replace`")
     }
 
     /// Returns the views for an answer about an article, with the warnings that apply to it.
     func answeringViews(of state: NewsroomState) -> Views {
-        var views = Views(state: state, openOutside: folders.openOutside(in: state))
-        views.haveColleaguesMoved = moveWarning(in: state)?.code == .colleaguesMoved
-        return views
+        Views(state: state, openOutside: folders.openOutside(in: state))
     }
 
     private func summary(of state: NewsroomState, _ warnings: [DaemonWarning]) -> DaemonSummary {

@@ -12,6 +12,7 @@ extension Views {
         let id = command.requirements.article
         var facts = AnswerFacts()
         facts.request = AnswerFacts.Request(command)
+        facts.isWithheld = isWithheld
         var answer = try fields(of: reply, to: command, &facts)
         if answer.refusal == .heldByOther || answer.refusal == .unsaved
             || answer.outcome.isOpen && answer.place != nil
@@ -39,6 +40,10 @@ extension Views {
         answer.textTime = terminal.place(of: time) { [answer] in $0.text(of: answer, facts) }
         return answer
     }
+
+    /// Whether this machine's changes wait for its disk. Under `advisory` they are sent unwritten,
+    /// until the reserved stamps run out.
+    var isWithheld: Bool { state.policy == .quorum ? state.log.isDiskRefusing : state.log.isMute }
 
     /// Returns the answer without its texts, and adds to the facts for them.
     private func fields(of reply: Reply, to command: Command, _ facts: inout AnswerFacts)
@@ -224,7 +229,9 @@ extension LockAnswer {
     /// The final answer of a wait that timed out with this one.
     var afterTimeout: LockAnswer {
         guard !outcome.isSuccess, !outcome.isOpen, refusal != .expired else { return self }
-        return LockAnswer(
+        var answer = LockAnswer(
             outcome, "the wait timed out: \(text)", lock: lock, refusal: refusal, next: next)
+        answer.holderGone = holderGone
+        return answer
     }
 }

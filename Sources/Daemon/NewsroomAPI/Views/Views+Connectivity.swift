@@ -25,19 +25,42 @@ extension Views {
         return "\(who) alone in the office\(age ?? "")"
     }
 
+    /// The warning about an announced move. Anybody can announce one, so it names no newsroom, and is
+    /// a mere mention while a colleague is heard. Her guests and her linked machines are none.
+    var moveWarning: DaemonWarning? {
+        let reason = state.peers.connectivity.cutOffReason
+        guard state.peers.isMoveAnnounced, reason != .listening else { return nil }
+        let hearsColleague = state.peers.membersHere.contains {
+            !state.roster.isSeat($0) && person(of: $0) != person(of: state.member)
+        }
+        guard hearsColleague, reason != .colleaguesMoved else {
+            return DaemonWarning(
+                .colleaguesMoved,
+                "your colleagues may have moved to a new newsroom, where they do not see your "
+                    + "locks. Ask one of them. \(Self.moveSteps)")
+        }
+        return DaemonWarning(
+            .moveAnnounced,
+            "a machine on this network says that it has moved to a new newsroom. Ask a colleague. "
+                + "To follow, run `byline join --replace`")
+    }
+
+    private static let moveSteps =
+        "If they have, run `byline join --replace`; otherwise run `byline notices --dismiss-move`"
+
     /// Says that her locks may protect nothing; nil unless her colleagues may have moved.
     func moveNote(in words: Wording) -> String? {
-        guard haveColleaguesMoved else { return nil }
+        guard moveWarning?.code == .colleaguesMoved else { return nil }
         return words.join([
             words.t("Your colleagues may have moved to a new newsroom. Ask one of them."),
             words.t("Until you follow them, you do not see each other's locks."),
         ])
     }
 
-    /// The warning for `status`; nil during the few seconds that connecting takes.
+    /// The warning for `status`; nil during the few seconds that connecting takes. A move has its own.
     var connectivityWarning: DaemonWarning? {
         switch state.peers.connectivity.cutOffReason {
-        case nil, .listening, .sleeping: return nil
+        case nil, .listening, .sleeping, .colleaguesMoved: return nil
         case .syncing
         where state.peers.detector.isCaughtUp || state.node.uptime < NewsroomLimits.goneAfter:
             return nil
@@ -52,6 +75,7 @@ extension Views {
                 state.peers.networkFinding == .unknownNetwork ? .unknownNetwork : .cutOff,
                 "\(cause(reason)); locks are shown as last known. " + remedy(reason) + recovery)
             warning.cause = cause(reason)
+            if reason == .hubSilent { warning.member = state.peers.silentHub?.member?.description }
             return warning
         }
     }
@@ -130,6 +154,8 @@ extension Views {
             "this machine has missed a colleague's change and cannot fetch it, because no TCP "
                 + "connection to a colleague gets through"
         case .noMajority: "this machine cannot reach a majority of the newsroom"
+        case .colleaguesMoved: "your colleagues may have moved to a new newsroom"
+        case .hubSilent: "this machine cannot reach \(silentHub), where colleagues may be working"
         case .suspectedPartition: "this machine lost several colleagues simultaneously"
         case .unreachable: "this machine has found a colleague's daemon but cannot reach it"
         case .awaitingGateway:
@@ -144,11 +170,18 @@ extension Views {
         }
     }
 
+    private var silentHub: String {
+        guard let hub = state.peers.silentHub, let member = hub.member else { return "the hub" }
+        return "the hub \(short(holder(member))) at \(hub.endpoint)"
+    }
+
     /// Returns the next step for an editor whose save is refused.
     private func advice(_ reason: Newsroom.CutOffReason) -> String {
         switch (reason, state.peers.networkFinding) {
         case (.listening, _), (.syncing, _), (.awaitingGateway, _): "try again in a moment"
         case (.behind, _): "run `byline doctor` to find the cause"
+        case (.colleaguesMoved, _): "ask a colleague. \(Self.moveSteps)"
+        case (.hubSilent, _): "save once the hub is back, or run `byline doctor`"
         case (.noMajority, _): "save once more colleagues' daemons are running"
         case (_, .blocked): "allow LAN access in the VPN client, or run `byline doctor`"
         case (_, .unknownNetwork): "if \(Self.trustAdvice)"
@@ -166,7 +199,8 @@ extension Views {
         case .hearsNobody where state.peers.networkFinding == .unknownNetwork:
             "If \(Self.trustAdvice). Otherwise run `byline doctor`"
         case .listening, .sleeping, .awaitingGateway: "This takes less than a minute"
-        case .unheard, .syncing, .behind, .unreachable, .hearsNobody:
+        case .colleaguesMoved: Self.moveSteps
+        case .unheard, .syncing, .behind, .unreachable, .hearsNobody, .hubSilent:
             "Run `byline doctor` to find the cause"
         case .noMajority:
             "Claims stay pending until a majority is reachable. If enough daemons are running, "

@@ -110,9 +110,10 @@ extension Views {
         let desks = filters.compactMap(\.desk)
         let articles = Set(filters.compactMap(\.article).compactMap { try? ArticleID($0) }).sorted()
         let locks = locks(desks: desks, among: articles.isEmpty ? nil : articles)
-        let here = presence.filter { $0.state == .here }
-            .map { $0.editor + ($0.isSelf ? " (you)" : "") }
         let words = terminalWording(about: "")
+        let here = presence.filter { $0.state == .here }.map {
+            $0.isSelf ? "\($0.editor) (you)" : words.name(of: ($0.editor, $0.device))
+        }
         let held = locks.map { lock in
             let state = lock.state == .pending ? ", pending" : ""
             return "\(lock.article) (\(words.name(lock.holder))\(state))"

@@ -64,7 +64,9 @@ extension Views {
             sentences.append(report(handover).text)
         }
         let words = Wording(terminalAbout: "\(claim.article)", now: timestamp(state.now.wall))
-        if claim.isUnsaved { sentences.append(words.unsavedChanges(in: lock(claim))) }
+        if state.locking.claims.mayBeUnsaved(claim) {
+            sentences.append(words.unsavedChanges(in: lock(claim)))
+        }
         if let changes = claim.changes, changes.state == .saved {
             let time = ago(state.peers.localTime(changes.since, of: claim.member))
             sentences.append("the holder saved it \(time)")

@@ -15,8 +15,6 @@ struct Views {
     let people: People
     /// The files that the folder watcher has found open on machines without Byline.
     let openOutside: [FolderReport.OpenOutside]
-    /// Whether the warning `colleaguesMoved` applies.
-    var haveColleaguesMoved = false
 
     init(state: NewsroomState, openOutside: [FolderReport.OpenOutside] = []) {
         self.state = state
@@ -117,7 +115,7 @@ struct Views {
             lastRevision: state.locking.claims.lastRevision(of: claim.article).map {
                 revision($0, of: claim.article)
             }, line: line)
-        lock.changes = claim.changes.map { changes($0, of: claim.member) }
+        lock.changes = state.locking.changes(under: claim).map { changes($0, of: claim.member) }
         lock.handover = state.locking.handover(before: claim).map(report)
         lock.away = away(claim.member)
         if claim.member == state.member, state.owners(of: claim.article)?.isLasting ?? true {
@@ -200,7 +198,7 @@ struct Views {
         let folders = state.locking.folders(of: member).map(\.description)
         presence.folders = folders.isEmpty ? nil : folders
         let reports = editing.compactMap { article in
-            state.heldClaim(of: article)?.changes
+            state.heldClaim(of: article).flatMap(state.locking.changes(under:))
                 .map { ("\(article)", changes($0, of: member)) }
         }
         if !reports.isEmpty { presence.changes = Dictionary(reports) { first, _ in first } }

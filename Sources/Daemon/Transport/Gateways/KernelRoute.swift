@@ -10,8 +10,9 @@ struct KernelRoute: Equatable {
     /// `RTA_MULTIPATH`, and `RTA_VIA` for a next hop of another address family.
     private static let multipathKey: UInt16 = 9
     private static let viaKey: UInt16 = 18
-    /// `RTN_UNICAST` and `RT_TABLE_MAIN`.
+    /// `RTN_UNICAST`, `RTN_LOCAL` and `RT_TABLE_MAIN`.
     private static let unicastType: UInt8 = 1
+    private static let localType: UInt8 = 2
     private static let mainTable: UInt8 = 254
 
     let destination: [UInt8]
@@ -31,11 +32,17 @@ struct KernelRoute: Equatable {
     ///
     /// - Parameter interface: The zone of a link-local IPv6 address, otherwise 0.
     static func to(_ address: [UInt8], on interface: UInt32) -> KernelRoute? {
+        entry(for: address, on: interface).flatMap { hops(of: $0).first }
+    }
+
+    static func entry(for address: [UInt8], on interface: UInt32) -> RouteNetlink.Entry? {
         RouteNetlink.find(
             in: .routes, family: address.count == 4 ? AF_INET : AF_INET6,
-            [(destinationKey, address), (interfaceKey, interface.nativeBytes)]
-        ).flatMap { hops(of: $0).first }
+            [(destinationKey, address), (interfaceKey, interface.nativeBytes)])
     }
+
+    /// Returns whether an entry is that of one of this machine's own addresses.
+    static func isLocal(_ entry: RouteNetlink.Entry) -> Bool { entry.header[7] == localType }
 
     /// The destination in CIDR notation, such as `10.0.0.0/24`.
     var subnet: String { "\(destination.ipAddress)/\(prefixLength)" }

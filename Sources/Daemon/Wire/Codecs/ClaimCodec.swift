@@ -52,6 +52,7 @@ public enum ClaimCodec {
             $0.clockCorrection = claim.clockCorrection?.milliseconds ?? 0
             $0.releasedAt = claim.releasedAt?.millisecondsSinceEpoch ?? 0
             $0.cutOff = claim.wasCutOff == true
+            $0.byHand = claim.isByHand == true
             if let tenure = claim.tenure {
                 $0.tenure.term = tenure.term.number
                 $0.tenure.lamport = tenure.lamport.value
@@ -101,6 +102,7 @@ public enum ClaimCodec {
                 field: field.handoverNote, limit: NewsroomLimits.noteBytes)
         }
         if field.cutOff { claim.wasCutOff = true }
+        if field.byHand { claim.isByHand = true }
         if field.hasTenure { claim.tenure = try? tenure(of: field) }
         if field.released, field.releasedAt != 0 {
             claim.releasedAt = WallTime(millisecondsSinceEpoch: field.releasedAt)

@@ -716,6 +716,12 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
   /// Clears the value of `tenure`. Subsequent reads from it will return its default value.
   mutating func clearTenure() {_uniqueStorage()._tenure = nil}
 
+  /// A file's claim by hand. While its author is gone, it is possibly unsaved.
+  var byHand: Bool {
+    get {_storage._byHand}
+    set {_uniqueStorage()._byHand = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -3011,7 +3017,7 @@ nonisolated extension Byline_V1_ClaimId: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Claim"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}article\0\u{1}term\0\u{1}lamport\0\u{1}supersedes\0\u{1}released\0\u{1}certificate\0\u{1}desk\0\u{1}title\0\u{1}note\0\u{1}since\0\u{3}past_term\0\u{3}past_lamport\0\u{4}\u{8}offered_to\0\u{3}offered_wish\0\u{2}\u{4}reason\0\u{1}agent\0\u{1}revision\0\u{1}takeover\0\u{1}established\0\u{1}context\0\u{1}loss\0\u{1}changes\0\u{1}yielded\0\u{1}handover\0\u{3}handover_note\0\u{3}takes_back\0\u{3}clock_correction\0\u{3}released_at\0\u{3}cut_off\0\u{1}tenure\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}article\0\u{1}term\0\u{1}lamport\0\u{1}supersedes\0\u{1}released\0\u{1}certificate\0\u{1}desk\0\u{1}title\0\u{1}note\0\u{1}since\0\u{3}past_term\0\u{3}past_lamport\0\u{4}\u{8}offered_to\0\u{3}offered_wish\0\u{2}\u{4}reason\0\u{1}agent\0\u{1}revision\0\u{1}takeover\0\u{1}established\0\u{1}context\0\u{1}loss\0\u{1}changes\0\u{1}yielded\0\u{1}handover\0\u{3}handover_note\0\u{3}takes_back\0\u{3}clock_correction\0\u{3}released_at\0\u{3}cut_off\0\u{1}tenure\0\u{3}by_hand\0")
 
   fileprivate class _StorageClass {
     var _article: String = String()
@@ -3044,6 +3050,7 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
     var _releasedAt: Int64 = 0
     var _cutOff: Bool = false
     var _tenure: Byline_V1_Tenure? = nil
+    var _byHand: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -3084,6 +3091,7 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
       _releasedAt = source._releasedAt
       _cutOff = source._cutOff
       _tenure = source._tenure
+      _byHand = source._byHand
     }
   }
 
@@ -3132,6 +3140,7 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
         case 38: try { try decoder.decodeSingularInt64Field(value: &_storage._releasedAt) }()
         case 39: try { try decoder.decodeSingularBoolField(value: &_storage._cutOff) }()
         case 40: try { try decoder.decodeSingularMessageField(value: &_storage._tenure) }()
+        case 41: try { try decoder.decodeSingularBoolField(value: &_storage._byHand) }()
         default: break
         }
       }
@@ -3234,6 +3243,9 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
       try { if let v = _storage._tenure {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 40)
       } }()
+      if _storage._byHand != false {
+        try visitor.visitSingularBoolField(value: _storage._byHand, fieldNumber: 41)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -3273,6 +3285,7 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
         if _storage._releasedAt != rhs_storage._releasedAt {return false}
         if _storage._cutOff != rhs_storage._cutOff {return false}
         if _storage._tenure != rhs_storage._tenure {return false}
+        if _storage._byHand != rhs_storage._byHand {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -71,21 +71,25 @@ final class DiscoveryService: Service, Sendable {
     /// Why newcomers cannot find this daemon, if that is known.
     var warning: DaemonWarning? { backlog.withLock { $0.warning } }
 
-    /// Anybody can announce a move, so the warning names no newsroom, and changes no lock.
-    var moveWarning: DaemonWarning? {
-        guard backlog.withLock({ !$0.moved.isEmpty && !$0.isMoveDismissed }) else { return nil }
-        return DaemonWarning(
-            .colleaguesMoved,
-            "your colleagues may have moved to a new newsroom, where they do not see your locks. "
-                + "Ask one of them. If they have, run `byline join --replace`; otherwise run "
-                + "`byline notices --dismiss-move`")
-    }
-
     var dismissal: Route {
         Route(.post, "/v1/machine/dismiss-move") { [self] _ in
             if let home { try DatedTag.write("\(newsroom)", as: DatedTag.dismissed, in: home) }
             backlog.withLock { $0.isMoveDismissed = true }
+            try await reportMove().get()
             return EmptyResult()
+        }
+    }
+
+    /// Tells the node whether a move is announced. The loop reads that, so that the last report is
+    /// the current one.
+    @discardableResult
+    private func reportMove() -> EventLoopFuture<Void> {
+        node.eventLoop.submit { [self] in
+            let isAnnounced = backlog.withLock { !$0.moved.isEmpty && !$0.isMoveDismissed }
+            node.assumeIsolated { node in
+                guard node.read({ $0.peers.isMoveAnnounced }) != isAnnounced else { return }
+                node.dispatch(.moveAnnounced(isAnnounced))
+            }
         }
     }
 
@@ -209,6 +213,7 @@ final class DiscoveryService: Service, Sendable {
             return true
         }
         if isFirst { scheduleDelivery() }
+        reportMove()
     }
 
     private func scheduleDelivery(_ pause: Span = NewsroomLimits.tick) {

@@ -12,7 +12,7 @@ struct SettingsFile {
     }
 
     /// Far more than all settings with hundreds of peers need.
-    private static let bytesLimit = 1 << 20
+    private static let bytesLimit = 64 << 10
 
     let entries: [Entry]
 
@@ -42,7 +42,7 @@ struct SettingsFile {
         let size = try? FileManager.default.attributesOfItem(atPath: target)[.size] as? Int
         guard size ?? 0 <= bytesLimit else {
             throw Obstacle(
-                "\(path) has over \(bytesLimit >> 20) MiB, so it is no settings file; "
+                "\(path) has over \(bytesLimit >> 10) KiB, so it is no settings file; "
                     + "fix or remove it"
             )
         }

@@ -111,7 +111,9 @@ package final class NewsroomMirror: Sendable {
     private static func apply(_ event: Event, to view: inout View) {
         view.connectivity = event.daemon?.connectivity ?? view.connectivity
         if let warnings = event.daemon?.warningDetails {
-            view.isOffline = warnings.contains { [.cutOff, .unknownNetwork].contains($0.code) }
+            view.isOffline = warnings.contains {
+                [.cutOff, .unknownNetwork, .colleaguesMoved].contains($0.code)
+            }
             view.isRemoved = warnings.contains { $0.code == .excluded }
         }
         view.isCutOff = event.daemon?.cutOff ?? view.isCutOff

@@ -51,12 +51,12 @@ extension Observation {
             .message(_, .beaconRequest),
             .message(_, .digest), .message(_, .history), .dialFailed, .peersConfigured, .discovered,
             .linkDown,
-            .networkSurveyed, .networkIdentified, .pathProbed:
+            .networkSurveyed, .networkIdentified, .pathProbed, .hostLocated:
             return nil
         case .tick where effects.isEmpty, .written where effects.isEmpty: return nil
         case .tick, .started, .command, .datagram, .linkUp, .message, .written, .refused,
             .gathered, .checked, .networkChanged, .cardsChanged, .sessionClosed, .stopping,
-            .sleeping, .woke,
+            .sleeping, .woke, .moveAnnounced,
             .journalAnswered:
             return host
         }

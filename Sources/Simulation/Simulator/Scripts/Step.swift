@@ -51,7 +51,7 @@ struct Step: Hashable {
 
     enum Flag: String {
         case quorum, sessions, lines, writers, agents, history, upgraded, addresses, routers
-        case forgetful, ed25519, strict
+        case forgetful, ed25519, strict, shared
         case divider = "|"
         case only, datagrams, streams, silent, remote, off, announced, moved
         case all, offline, lasting, resumes, now, back, note, declined, later, agent, exclusive

@@ -87,6 +87,7 @@ final class StepRunner {
             lateJoiners = Array(members..<invited)
             simulation.found(members: members, inviting: invited)
             for host in simulation.hosts { host.trustsKnownNetworks = !step.has(.strict) }
+            if step.has(.shared) { simulation.hosts.last?.machine = 0 }
         case .foreign: simulation.addForeignNewsroom()
         case .recover:
             isRecovering = true

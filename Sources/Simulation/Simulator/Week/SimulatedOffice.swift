@@ -48,6 +48,7 @@ final class SimulatedOffice {
         simulation.rates.loss = [0, 20].randomElement(using: &random) ?? 0
         // Everybody joined in the office, so every machine knows its network.
         simulation.found(members: count, inviting: count)
+        if simulation.options.seed % 11 < 4 { simulation.hosts.last?.machine = 0 }
         simulation.run(.seconds(12))
         store = ArticleStore(articles: Int.random(in: 2...4, using: &random))
         simulation.hosts.forEach(hire)

@@ -14,6 +14,22 @@ extension Simulation {
         return NetworkID(subnet: subnet, gateway: address)
     }
 
+    /// Returns where one host is for another.
+    func place(of other: Host, for host: Host) -> HostPlace {
+        if other.machine == host.machine { return .own }
+        let isNear = connectivity.router(of: other.index) == connectivity.router(of: host.index)
+        return isNear ? .onLink : .remote
+    }
+
+    /// Tells a daemon where an address is, unless it knows that.
+    func locate(_ endpoint: Endpoint, for host: Host) {
+        let listening = Endpoint(host: endpoint.host, port: Host.port)
+        guard let other = hostsByEndpoint[listening], let process = host.process else { return }
+        let place = place(of: other, for: host)
+        guard process.ask({ $0.peers.hostPlaces[endpoint.host] }) != place else { return }
+        dispatch(.hostLocated(endpoint.host, place), to: host)
+    }
+
     func surveyNetwork(of host: Host, _ process: Process) {
         later(.milliseconds(Int64.random(in: 200...1_200, using: &random))) { [weak self] in
             guard let self, host.process === process else { return }

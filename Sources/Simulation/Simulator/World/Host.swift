@@ -13,6 +13,10 @@ final class Host {
     private(set) var invitation: HeldInvite?
     /// The machine's network address.
     var endpoint: Endpoint
+    /// The index of the host whose machine it runs on: its own, unless it is a second user's daemon.
+    var machine: Int
+    /// The hosts that it has as configured peers, besides those of `Options.knowsAddresses`.
+    var configuredPeers: [Endpoint] = []
     /// False from a wake or boot until a late network arrives.
     var hasNetwork = true
     /// How often its network has arrived late.
@@ -55,6 +59,7 @@ final class Host {
         drift: Int64
     ) {
         self.index = index
+        machine = index
         self.newsroom = newsroom
         self.identity = identity
         self.signer = signer

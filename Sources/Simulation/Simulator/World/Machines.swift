@@ -19,6 +19,7 @@ extension Simulation {
         boot.trustsKnownNetworks = host.trustsKnownNetworks
         boot.hasJournal = host.journal != nil
         if boot.facts.isEmpty { boot.invitation = host.invitation }
+        boot.namedPeers = host.configuredPeers
         if options.knowsAddresses {
             boot.namedPeers = hosts.filter { $0 !== host }.map(\.endpoint)
         }
@@ -42,6 +43,7 @@ extension Simulation {
         trace.record(now, host.index, "starts run \(host.runs)")
         observe(.starts(host, boot))
         dispatch(.started(boot), to: host)
+        for peer in host.configuredPeers { locate(peer, for: host) }
         reportInterfaces(of: host)
         for other in hosts { breakDeadConnections(of: other) }
         for notice in boot.notices { show(notice.claim, to: host, process) }
@@ -138,7 +140,9 @@ extension Simulation {
 
     /// Notifies the daemon that its network changed, as when the carrier is lost.
     func changeNetwork(of host: Host) {
-        if host.isRunning { dispatch(.networkChanged, to: host) }
+        guard host.isRunning else { return }
+        for peer in host.configuredPeers { locate(peer, for: host) }
+        dispatch(.networkChanged, to: host)
     }
 
     /// Sets new voters with the recovery code if removals have left no majority of the current

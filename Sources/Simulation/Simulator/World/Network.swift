@@ -84,7 +84,9 @@ extension Simulation {
                 packet, ownInstance: process.state.node.instance)
             guard let envelope else { return }
             let message = try decode(envelope, process, from: .member)
-            if !message.isEmpty { dispatch(.datagram(message, from: endpoint), to: host) }
+            guard !message.isEmpty else { return }
+            locate(endpoint, for: host)
+            dispatch(.datagram(message, from: endpoint), to: host)
         } catch {
             observe(.dropped(host, error))
         }
@@ -148,6 +150,8 @@ extension Simulation {
             acceptor: Connection.End(host: target, run: there.run, link: there.nextLink()))
         here.ends[connection[.dialler].link] = (connection, .dialler)
         there.ends[connection[.acceptor].link] = (connection, .acceptor)
+        locate(endpoint, for: host)
+        locate(host.endpoint, for: target)
         let callerID = UInt16.random(in: 32_768...60_999, using: &random)
         dispatch(
             .linkUp(connection[.dialler].link, target.member, endpoint, isDialled: true), to: host)

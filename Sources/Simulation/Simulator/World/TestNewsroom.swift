@@ -23,9 +23,10 @@ final class TestNewsroom: Sendable {
     /// - Parameters:
     ///   - admins: The indices of the members that are invited as admins.
     ///   - hosts: The index of each seat's host.
+    ///   - hub: The index of an always-on member.
     init(
         members: Int, policy: LockPolicy, admins: Set<Int> = [], hosts: [Int: Int] = [:],
-        seed: UInt64 = 0
+        hub: Int? = nil, seed: UInt64 = 0
     ) {
         var random = SplitMix64(seed: seed ^ 0x6e65_7773)
         let identities = (0..<members).map { _ in Wire.Identity(using: &random) }
@@ -38,7 +39,9 @@ final class TestNewsroom: Sendable {
         var facts = [founded.genesis]
         for (place, code) in codes.enumerated() {
             facts += TestNewsroom.admission(
-                of: identities[place + 1], index: place + 1, with: code, by: identities[0],
+                of: identities[place + 1],
+                as: TestNewsroom.names(place + 1, isAgent: place + 1 == hub),
+                with: code, by: identities[0],
                 role: admins.contains(place + 1) ? .admin : .editor,
                 host: hosts[place + 1].map { identities[$0].member },
                 lamport: LamportStamp(clamping: UInt64(place + 1)))
@@ -94,7 +97,7 @@ final class TestNewsroom: Sendable {
 
     /// Returns an invite that never expires, its redemption and the admission.
     private static func admission(
-        of joiner: Wire.Identity, index: Int, with code: JoinCode, by admin: Wire.Identity,
+        of joiner: Wire.Identity, as names: Names, with code: JoinCode, by admin: Wire.Identity,
         role: Role, host: MemberID?, lamport: LamportStamp
     ) -> [Fact] {
         let signer = Signer(identity: admin, newsroom: code.newsroom)
@@ -106,7 +109,7 @@ final class TestNewsroom: Sendable {
         ).sign(
             .member(
                 Redemption(
-                    invite: invite.id, inviteKey: terms.inviteKey, names: names(index),
+                    invite: invite.id, inviteKey: terms.inviteKey, names: names,
                     redeemed: WallTime(millisecondsSinceEpoch: HostClock.epoch),
                     sealingKey: joiner.sealingKey, host: host)), lamport: lamport.advanced())
         let admission = signer.sign(
@@ -114,8 +117,8 @@ final class TestNewsroom: Sendable {
         return [invite, redemption, admission]
     }
 
-    static func names(_ index: Int) -> Names {
-        Names(editor: text("Editor \(index)"), device: text("host-\(index)"))
+    static func names(_ index: Int, isAgent: Bool = false) -> Names {
+        Names(editor: text("Editor \(index)"), device: text("host-\(index)"), isAgent: isAgent)
     }
 
     static func text(_ string: String) -> Text {

@@ -117,6 +117,7 @@ extension ClaimLayer {
         again.takesBack = mine.takesBack
         again.clockCorrection = mine.clockCorrection
         again.wasCutOff = mine.wasCutOff
+        again.isByHand = mine.isByHand
         if !needsMajority { again.tenure = mine.origin }
         let entry = write(again, stamp: again.id.lamport, &out)
         commitClaim(again, entry, &out)

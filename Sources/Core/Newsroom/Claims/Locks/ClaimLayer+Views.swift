@@ -88,6 +88,16 @@ extension ClaimLayer {
         peers.detector.lapsed.contains(lock.member) && !peers.isCutOff
     }
 
+    /// Returns whether a colleague is gone without a shutdown, and had claimed the file by hand. She
+    /// may still be typing in it, so the lock counts as possibly unsaved.
+    public func isLeftByHand(_ lock: Claim) -> Bool {
+        lock.isByHand == true && peers[lock.member]?.status ?? .gone == .gone
+            && !peers.isOutOfReach(lock.member) && !isSameEditor(member, lock.member)
+    }
+
+    /// Returns whether a lock may protect text that exists only on its holder's machine.
+    public func mayBeUnsaved(_ lock: Claim) -> Bool { lock.isUnsaved || isLeftByHand(lock) }
+
     /// Returns whether two members are the same, or list each other as devices of one editor.
     public func isSameEditor(_ one: MemberID, _ other: MemberID) -> Bool {
         one == other

@@ -80,7 +80,7 @@ extension ClaimLayer {
     package mutating func updateVerification(_ out: inout Outbox) {
         switch log.peers.connectivity {
         case .connected:
-            guard !log.peers.detector.hasNetworkChanged else { break }
+            if log.peers.detector.hasNetworkChanged, !log.peers.reliesOnCompanions { break }
             verification.verifyAll()
             verification.recordColleagues(arePresent: !log.peers.haveAllLeft)
         case .alone:

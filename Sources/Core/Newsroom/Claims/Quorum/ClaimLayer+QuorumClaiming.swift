@@ -21,7 +21,8 @@ extension ClaimLayer {
             names += last.claim.supersedes
         }
         names += contest.contenders.values.map(\.claim)
-            .filter { $0.isHeld && isOrphaned($0) && !($0.isUnsaved && $0 == contest.lock?.claim) }
+            .filter { $0.isHeld && isOrphaned($0) }
+            .filter { !mayBeUnsaved($0) || $0 != contest.lock?.claim }
             .map(\.id).sorted(by: >)
         var seen: Set<StampID> = []
         return names.filter { seen.insert($0).inserted }

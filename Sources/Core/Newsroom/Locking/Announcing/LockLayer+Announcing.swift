@@ -95,7 +95,7 @@ extension LockLayer {
         } else if before.claim.member == after.member {
             if isOrphaned && !before.isOrphaned {
                 out.add(.notify(.orphaned(after)))
-                if after.isUnsaved, waitQueue.waits[after.article] != nil {
+                if claims.mayBeUnsaved(after), waitQueue.waits[after.article] != nil {
                     out.add(.notify(.blocked(after)))
                 }
             }

@@ -13,7 +13,15 @@ extension LockLayer {
     }
 
     /// Returns whether a lock is orphaned with unsaved changes, so that only a take-over moves it.
-    public func isUnsavedOrphan(_ lock: Claim) -> Bool { lock.isUnsaved && claims.isOrphaned(lock) }
+    public func isUnsavedOrphan(_ lock: Claim) -> Bool {
+        claims.mayBeUnsaved(lock) && claims.isOrphaned(lock)
+    }
+
+    /// Returns what this member must assume about the text under a lock; nil if it is unknown.
+    public func changes(under lock: Claim) -> Changes? {
+        guard !lock.isUnsaved, claims.isLeftByHand(lock) else { return lock.changes }
+        return Changes(.possiblyUnsaved, since: lock.changes?.since ?? lock.began)
+    }
 
     /// Returns the deadline for undoing this member's loss; nil if it cannot be undone now. A
     /// claim that was outvoted was never held, so there is nothing to take back.

@@ -163,6 +163,7 @@ extension LockLayer {
 
     /// Records whether another member's new status has yield requests.
     mutating func indexStatus(of other: MemberID) {
+        mayFoldersHaveChanged = true
         if other == member || log.replica.status(of: other).yieldRequests.isEmpty {
             handovers.requesters.remove(other)
         } else {

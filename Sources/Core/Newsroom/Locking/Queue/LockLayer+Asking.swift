@@ -171,13 +171,12 @@ extension LockLayer {
 
     /// Returns whether an article is a file in a folder that one of these members watches.
     public func isFile(_ article: ArticleID, watchedBy members: MemberID...) -> Bool {
-        members.flatMap(folders).contains { "\(article)".utf8.starts(with: "\($0)/".utf8) }
+        members.flatMap(folders).contains(where: article.isInside)
     }
 
     /// Returns whether this member's editor may be typing in a program that Byline cannot see.
     public func isFileClaimedByHand(_ lock: Claim, askedBy asker: MemberID) -> Bool {
-        !isAgentClaim(lock) && sessionTable.claimOwners[lock.article]?.isLasting ?? true
-            && isFile(lock.article, watchedBy: member, asker)
+        isByHand(lock) && isFile(lock.article, watchedBy: member, asker)
     }
 
     mutating func announceNewAsks(about article: ArticleID, _ out: inout Outbox) {

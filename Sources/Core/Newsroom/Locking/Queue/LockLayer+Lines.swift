@@ -300,12 +300,13 @@ extension LockLayer {
         let deciding = claims.lockTable.contests[article]?.deciding?.claim
         let isVacant =
             claims.lockTable.vanished[article] == nil
-            && deciding.map { !$0.isHeld || claims.isOrphaned($0) && !$0.isUnsaved } ?? true
+            && deciding.map { !$0.isHeld || claims.isOrphaned($0) && !claims.mayBeUnsaved($0) }
+                ?? true
         // Ada returns with a new claim, or reports her article as saved. Either can arrive before
         // her sign of life.
         let before = lastAnnounced.locks[article]?.claim
-        let mayBeBack =
-            deciding?.isHeld == true && (before?.isUnsaved == true || before?.id != deciding?.id)
+        let wasBlocking = before.map(claims.mayBeUnsaved) ?? false
+        let mayBeBack = deciding?.isHeld == true && (wasBlocking || before?.id != deciding?.id)
         // Ada has lost the article to Bo. Her release can arrive before his claim.
         let namesWinner = deciding?.loss?.winnerSince != nil
         let start = mayBeBack || namesWinner ? moment + NewsroomLimits.goneAfter : moment

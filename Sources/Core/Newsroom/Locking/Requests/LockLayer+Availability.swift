@@ -20,7 +20,7 @@ extension LockLayer {
         guard isDirect || claims.isOrphaned(lock) else {
             return .held(lock, peers.isOutOfReach(lock.member) ? .cutOff : .heldByOther)
         }
-        if lock.isUnsaved { return .held(lock, .unsaved) }
+        if claims.mayBeUnsaved(lock) { return .held(lock, .unsaved) }
         if !isDirect, let recipient = rivalRecipient(of: article) { return .kept(for: recipient) }
         return .free(naming: [lock.id])
     }

@@ -129,6 +129,7 @@ extension LockLayer {
         var claim = mutableClaims.makeFirstClaim(article, details, naming: named)
         handovers.trackers[article] = nil
         assumeGuestChanges(in: &claim, session: details.session)
+        claim.isByHand = handFlag(for: claim)
         let owners = sessionTable.claimOwners[article].map { Record.claimOwners(article, $0) }
         mutableClaims.beginTenure(claim, from: details.revision, owners: owners, &out)
     }

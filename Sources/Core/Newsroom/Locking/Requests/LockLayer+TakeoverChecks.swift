@@ -9,7 +9,7 @@ extension LockLayer {
     ) -> RefusalReason? {
         let isAutomatic = details.agent != nil || membership.isAgent(member)
         // Only a person decides to leave a colleague's unsaved changes behind.
-        if isAutomatic, lock.isUnsaved, !isAgentClaim(lock),
+        if isAutomatic, claims.mayBeUnsaved(lock), !isAgentClaim(lock),
             !peers.detector.isReachable(lock.member)
         {
             return .unsaved

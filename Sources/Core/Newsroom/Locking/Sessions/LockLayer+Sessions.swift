@@ -148,6 +148,7 @@ extension LockLayer {
             return
         }
         out.write([.claimOwners(article, shared.owners)])
+        flagClaimsByHand([article], &out)
         // The new session has not reported on its text yet.
         if var mine = claims.lockTable.claim(of: article, by: member), mine.changes != nil,
             track(&mine, { _ in })

@@ -15,8 +15,7 @@ extension LockLayer {
         var marked: [Claim] = []
         for article in claims.heldArticles.sorted() {
             guard var mine = claims.lockTable.lock(of: article), mine.member == member,
-                !mine.isUnsaved,
-                roster.orderedIDs.contains(where: { isFileClaimedByHand(mine, askedBy: $0) })
+                !mine.isUnsaved, mine.isByHand == true
             else { continue }
             mine.changes = Changes(.possiblyUnsaved, since: now.wall)
             marked.append(mine)

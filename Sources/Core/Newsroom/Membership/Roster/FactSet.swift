@@ -138,7 +138,8 @@ public struct FactSet: Hashable, Sendable {
 
     /// Returns the facts to accept from a stranger that presents proof of membership: facts by
     /// members and redemptions that take effect, but no facts by throwaway keys. If the uses of its
-    /// invite went to others, only its redemption is accepted, so that admins learn of it.
+    /// invite were given to others, only its redemption is accepted, so that admins learn of it.
+    /// While no admin has given them, nothing is accepted, because it would be a member.
     ///
     /// The facts must not displace an admitted member, unless a senior admin removed that member.
     /// If they would, the stranger's redemption is still accepted, because it may have received the
@@ -157,6 +158,8 @@ public struct FactSet: Hashable, Sendable {
         guard judged.roster.includes(stranger) else {
             return refusedRedemptions(in: brought, of: stranger, by: judged.roster)
         }
+        let isRival = judged.roster.overused.values.contains { $0.contains(stranger) }
+        if isRival, judged.roster.members[stranger]?.isProvisional == true { return [] }
         return brought.filter { fact in
             if judged.counted.contains(fact.id) { return true }
             if case .member = fact.body { return false }

@@ -11,7 +11,7 @@ package struct ConnectivityMonitor: Hashable, Sendable {
     private(set) var awakeSince: Moment
     /// When the node announced that it is going to sleep; nil once it has woken.
     private(set) var sleepAnnounced: Moment?
-    /// The time of the newest sign of life from any peer.
+    /// The time of the newest sign of life from any peer that is not a companion.
     private(set) var lastHeard: Moment?
     /// When the node first synced with each peer since `awakeSince`.
     private(set) var firstSyncs: [MemberID: Moment] = [:]
@@ -69,10 +69,11 @@ package struct ConnectivityMonitor: Hashable, Sendable {
         return awaitsNetwork || now - listeningSince < span
     }
 
-    mutating func recordContact(at time: Moment) {
+    mutating func recordContact(at time: Moment, isCompanion: Bool) {
+        suspectsPartition = nil
+        guard !isCompanion else { return }
         interfaces.recordContact()
         lastHeard = max(lastHeard ?? time, time)
-        suspectsPartition = nil
     }
 
     mutating func recordSync(with peer: MemberID, at time: Moment) {
@@ -88,14 +89,18 @@ package struct ConnectivityMonitor: Hashable, Sendable {
         lastHeard.map { $0 < max(oldest, networks.since) } ?? true
     }
 
-    /// Decides whether to suspect a partition, once no peer is heard. Colleagues leave one by one
-    /// or say goodbye, whereas a network failure silences them together.
+    /// Decides whether to suspect a partition, once no peer is heard.
     mutating func assessSilence(of peers: [MemberID: Peer]) {
+        suspectsPartition = fellSilentTogether(peers)
+    }
+
+    /// Colleagues leave one by one or say goodbye, whereas a network failure silences them together.
+    func fellSilentTogether(_ peers: [MemberID: Peer]) -> Bool {
         // order-free: a maximum and a count
         let times = peers.values.compactMap { $0.isDown ? nil : $0.heard }
             .filter { $0 > networks.since }
         let oldest = (times.max() ?? networks.since) - NewsroomLimits.jointSilence
-        suspectsPartition = times.count { $0 >= oldest } >= 2
+        return times.count { $0 >= oldest } >= 2
     }
 
     /// Moves to a state. Returns true if it changed, other than in the reason for being cut off.

@@ -28,6 +28,10 @@ public enum CutOffReason: String, Hashable, Sendable, CaseIterable {
     case behind
     /// No majority of the voters hears the node (policy `quorum`).
     case noMajority
+    /// No colleague is heard, and a machine announces that it has moved to a new newsroom.
+    case colleaguesMoved
+    /// No colleague is heard, and neither is the hub on another network.
+    case hubSilent
     /// Several peers fell silent together without a goodbye.
     case suspectedPartition
     /// A member's daemon answers mDNS queries, but nothing else arrives from it.

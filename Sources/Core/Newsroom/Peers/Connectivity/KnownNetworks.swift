@@ -84,14 +84,18 @@ struct KnownNetworks: Hashable, Sendable {
 
     /// Returns why the network does not show that this node is alone, or nil if it does.
     ///
-    /// - Parameter lastHeard: when a peer was last heard. An earlier answer from the gateway may
-    ///   predate an unplugged cable.
-    func cutOffReason(lastHeard: Moment?, at now: Moment) -> CutOffReason? {
+    /// - Parameter lastHeard: when a colleague was last heard. An earlier answer from the gateway
+    ///   may predate an unplugged cable.
+    func cutOffReason(lastHeard: Moment?, companions: Set<MemberID>, at now: Moment)
+        -> CutOffReason?
+    {
         let gateways = knownGateways
         guard let age = gateways.map(\.answeredAgo).min(),
             now - surveyed <= NewsroomLimits.surveyValid
         else { return .hearsNobody }
-        guard survey?.responders.isEmpty == true else { return .unreachable }
+        guard survey?.responders.allSatisfy(companions.contains) == true else {
+            return .unreachable
+        }
         let answered = surveyed - age
         let isFresh =
             answered >= max(since, lastHeard ?? since)

@@ -44,12 +44,15 @@ extension PeerLayer {
     /// Returns whether this node cannot tell if a member is still working on its articles.
     package func isOutOfReach(_ other: MemberID) -> Bool { isCutOff || isUnaccountedFor(other) }
 
-    /// Whether every peer is known to have left. Silence on a hotspot does not show that, because
-    /// the silent ones may be working in the office.
-    package var haveAllLeft: Bool {
-        detector.accountsForAll(roster)
-            && (!monitor.networks.isOnProbation
-                || detector.peers.allSatisfy { $1.isDown || roster.isSeat($0) })
+    /// Whether every peer is known to have left.
+    package var haveAllLeft: Bool { haveAllLeft(besides: []) }
+
+    /// Silence on a hotspot does not show that peers have left, because the silent ones may be
+    /// working in the office.
+    func haveAllLeft(besides ignored: Set<MemberID>) -> Bool {
+        guard detector.accountsForAll(roster, besides: ignored) else { return false }
+        return !monitor.networks.isOnProbation
+            || detector.peers.allSatisfy { $1.isDown || roster.isSeat($0) || ignored.contains($0) }
     }
 
     // MARK: The state
@@ -98,8 +101,11 @@ extension PeerLayer {
     }
 
     private func advisoryConnectivity() -> ConnectivityState {
-        guard roster.hasPeers(of: member) else { return .alone }
+        guard roster.hasPeers(of: member) else {
+            return isMoveAnnounced ? .cutOff(.colleaguesMoved) : .alone
+        }
         if monitor.sleepAnnounced != nil { return .cutOff(.sleeping) }
+        if case .cutOff(let reason) = detector.companionRole { return .cutOff(reason) }
         guard detector.hearsNobody || detector.accountsForAll(roster) else {
             guard monitor.acknowledgements.isHeard else { return silentOr(.unheard) }
             return detector.isSynced ? .connected : .cutOff(.syncing)
@@ -113,13 +119,20 @@ extension PeerLayer {
     private func reasonNotAlone() -> CutOffReason? {
         if isListening { return .listening }
         if monitor.hasUnprovenBeacon(since: moment - roster.goneAfter) { return .unheard }
+        if let sign = signOfDistantColleagues { return sign }
         if haveAllLeft { return nil }
-        let reason = monitor.networks.cutOffReason(lastHeard: monitor.lastHeard, at: moment)
+        let reason = networkCutOffReason
         if reason == .hearsNobody { return .hearsNobody }
         return monitor.suspectsPartition == true ? .suspectedPartition : reason
     }
 
-    private var isListening: Bool { monitor.isListening(for: roster.goneAfter, at: moment) }
+    /// Why the network does not show that the office is empty; nil if it does.
+    var networkCutOffReason: CutOffReason? {
+        monitor.networks.cutOffReason(
+            lastHeard: monitor.lastHeard, companions: detector.companions, at: moment)
+    }
+
+    var isListening: Bool { monitor.isListening(for: roster.goneAfter, at: moment) }
 
     // MARK: Being heard
 
@@ -185,7 +198,9 @@ extension PeerLayer {
         }
         // Start while the peers are only quiet, so that the result is ready when they count as
         // gone.
-        let isNeeded = monitor.isSilent(since: moment - roster.quietAfter) && !haveAllLeft
+        let isNeeded =
+            monitor.isSilent(since: moment - roster.quietAfter)
+            && !haveAllLeft(besides: detector.companions.filter(detector.isHere))
         if monitor.networks.beginSurvey(isNeeded: isNeeded, at: moment) { out.add(.surveyNetwork) }
     }
 

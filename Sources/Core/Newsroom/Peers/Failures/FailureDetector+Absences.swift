@@ -29,7 +29,7 @@ extension FailureDetector {
             if peer.goneSince == nil, !ownSeats.contains(other) {
                 isAnyExpected = true
                 isAllSilent = isAllSilent && silence > goneAfter
-                hasWitness = hasWitness || (peer.heard != nil && silence <= quietAfter)
+                if peer.heard != nil, silence <= quietAfter, mayWitness(other) { hasWitness = true }
             }
             let isSettled = peer.status == .gone && peer.goneSince != nil
             if !isSettled && (peer.isDown || peer.isSuspect || silence > quietAfter) {
@@ -39,13 +39,12 @@ extension FailureDetector {
         if (isAnyExpected || hasNetworkChanged) && isAllSilent { loseContact(roster, &changes) }
         let canJudge = (hasWitness || !isAnyExpected) && !hearsNobody
         for (other, peer, heard) in missing {
+            let isJudged = canJudge || ownSeats.contains(other)
             if peer.isDown {
                 setGone(other, since: now, &changes)
-            } else if now - heard > goneAfter {
+            } else if isJudged, now - heard > goneAfter {
                 // The grace period counts from the last sign of life, not from this tick.
-                if canJudge || ownSeats.contains(other) {
-                    setGone(other, since: heard + goneAfter, &changes)
-                }
+                setGone(other, since: heard + goneAfter, &changes)
             } else if peer.heard != nil && peer.status == .here {
                 setQuiet(other, &changes)
             }
@@ -53,11 +52,17 @@ extension FailureDetector {
         if mayLapse { updateLapsed(roster, at: now, &changes) }
     }
 
+    /// Returns whether hearing a member shows that this node would hear the absent ones too.
+    private func mayWitness(_ other: MemberID) -> Bool {
+        companionRole == .witnesses || !companions.contains(other)
+    }
+
     /// Returns whether every other machine is known to have left, and the network has not changed
     /// since.
-    func accountsForAll(_ roster: Roster) -> Bool {
-        let expectedSeats = roster.seats.count { $0 != member && peers[$0]?.goneSince == nil }
-        return !hasNetworkChanged && watch.leftCount + expectedSeats >= roster.members.count - 1
+    func accountsForAll(_ roster: Roster, besides ignored: Set<MemberID> = []) -> Bool {
+        let seats = roster.seats.count { $0 != member && peers[$0]?.goneSince == nil }
+        let machines = ignored.count { !roster.isSeat($0) && peers[$0]?.goneSince == nil }
+        return !hasNetworkChanged && watch.leftCount + seats + machines >= roster.members.count - 1
     }
 
     /// Returns when the passage of time alone next changes a member's status; nil if it never does.

@@ -21,10 +21,13 @@ public struct FailureDetector: Hashable, Sendable {
     /// The seats on this machine. They are heard whatever the network does, so they are no evidence
     /// about it, or about the other members.
     package private(set) var ownSeats: Set<MemberID> = []
-    /// Whether no peer on another machine is heard, although some may be running.
+    /// The peers that stay audible when the way to the colleagues fails.
+    private(set) var companions: Set<MemberID> = []
+    private(set) var companionRole = CompanionRole.idle
+    /// Whether no peer is heard that shows anything about the office, although some may be running.
     public private(set) var hearsNobody = false
-    /// Whether the network has changed since a peer was last heard. Members that had left may then
-    /// be back, out of this node's reach.
+    /// Whether the network has changed since a colleague was last heard. Members that had left may
+    /// then be back, out of this node's reach.
     package private(set) var hasNetworkChanged = false
     /// The time from which silence is measured: the start, or the last time contact was regained.
     package private(set) var listeningSince: Moment
@@ -143,13 +146,16 @@ public struct FailureDetector: Hashable, Sendable {
         _ other: MemberID, at heard: Moment, _ roster: Roster, isAtStake: Bool, now: Time
     ) -> Changes {
         var changes = Changes()
-        if !canHear(other) { regainContact(isAtStake: isAtStake, at: now.monotonic, &changes) }
-        if !ownSeats.contains(other) { hasNetworkChanged = false }
+        if isColleague(other) {
+            if hearsNobody { regainContact(isAtStake: isAtStake, at: now.monotonic, &changes) }
+            hasNetworkChanged = false
+        }
         let wasHere = watch.update(other) { peer in
             defer { peer.status = .here }
             peer.heard = max(peer.heard ?? heard, heard)
             peer.heardWall = now.wall
             peer.isDown = false
+            peer.hasSaidGoodbye = false
             peer.isSuspect = false
             peer.hasClosedLink = false
             peer.goneSince = nil
@@ -212,9 +218,10 @@ public struct FailureDetector: Hashable, Sendable {
         of other: MemberID, _ roster: Roster, saysGoodbye: Bool, at now: Moment
     ) -> Changes {
         var changes = Changes()
-        if saysGoodbye, !ownSeats.contains(other) { hasNetworkChanged = false }
+        if saysGoodbye, isColleague(other) { hasNetworkChanged = false }
         watch.update(other) {
             $0.isDown = true
+            $0.hasSaidGoodbye = saysGoodbye
             $0.hasClosedLink = false
         }
         setGone(other, since: now, &changes)
@@ -279,6 +286,27 @@ public struct FailureDetector: Hashable, Sendable {
         }
         lapsed = []
         changes.affectsAllLocks = true
+    }
+
+    mutating func setCompanions(_ members: Set<MemberID>) {
+        guard members != companions else { return }
+        companions = members
+        if members.isEmpty { companionRole = .idle }
+        watch.scheduleScan()
+    }
+
+    /// Loses contact while the companions are cut off too, and regains it when they are witnesses.
+    mutating func follow(_ role: CompanionRole, _ roster: Roster, at now: Moment) -> Changes {
+        var changes = Changes()
+        if exchange(&companionRole, with: role) != role { watch.scheduleScan(for: .judging) }
+        if case .cutOff = role { loseContact(roster, &changes) }
+        if role == .witnesses, hearsNobody, companions.contains(where: isHere) {
+            hearsNobody = false
+            listeningSince = now
+            watch.scheduleScan()
+            changes.affectsAllLocks = true
+        }
+        return changes
     }
 
     /// Handles the end of a suspend. Every peer's status is unknown until a peer is heard.

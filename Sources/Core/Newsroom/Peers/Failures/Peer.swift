@@ -29,6 +29,8 @@ public struct Peer: Hashable, Sendable {
     public internal(set) var goneSince: Moment?
     /// Whether it is known not to be running, because it said goodbye or is seen to have crashed.
     public internal(set) var isDown = false
+    /// Whether its last sign of life in this run was a goodbye.
+    var hasSaidGoodbye = false
     /// Since when its beacons have shown that this node lacks some of its entries, while there is
     /// no link to it. The linked peers may lack them too.
     var behindSince: Moment?
@@ -64,7 +66,15 @@ public struct Peer: Hashable, Sendable {
 
 extension FailureDetector {
     /// Returns whether this node would hear a member that is running.
-    func canHear(_ other: MemberID) -> Bool { !hearsNobody || ownSeats.contains(other) }
+    func canHear(_ other: MemberID) -> Bool {
+        if !hearsNobody || ownSeats.contains(other) { return true }
+        return companions.contains(other) && peers[other]?.status == .here
+    }
+
+    /// Returns whether hearing a member shows that this node is in touch with the office.
+    func isColleague(_ other: MemberID) -> Bool {
+        !ownSeats.contains(other) && !companions.contains(other)
+    }
 
     package func isHere(_ other: MemberID) -> Bool {
         other == member || canHear(other) && peers[other]?.status == .here

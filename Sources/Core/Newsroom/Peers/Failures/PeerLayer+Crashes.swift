@@ -16,7 +16,7 @@ extension PeerLayer {
     /// Returns whether a refused dial at this address is evidence of the member's crash.
     func mayHaveCrashed(_ other: MemberID, at endpoint: Endpoint) -> Bool {
         guard let peer = detector.peers[other], !peer.isDown, !linkTable.isLinked(to: other),
-            !detector.hasNetworkChanged
+            !detector.hasNetworkChanged || reliesOnCompanions
         else { return false }
         return isWitness(to: other, at: endpoint) || downProbes.isProbing(other, peer, at: endpoint)
     }

@@ -25,7 +25,11 @@ extension PeerLayer {
             linkTable.addresses.learn(address, member: beacon.member, at: moment)
         }
         pathTable.record(beacon, from: endpoint, gap: roster.goneAfter, at: moment)
-        let isDirect = source.flatMap { linkTable.links[$0]?.member } == beacon.member
+        let link = source.flatMap { linkTable.links[$0] }
+        let isDirect = link?.member == beacon.member
+        if let sender = isDirect ? link?.endpoint : endpoint {
+            sight(beacon.member, at: sender.host)
+        }
         let heard = moment - ago
         let echoed = detector.echoes.newestOwnBeacon(
             echoedBy: beacon.echoes, since: moment - roster.goneAfter * 2)
@@ -124,7 +128,9 @@ extension PeerLayer {
     {
         let changes = detector.hear(other, at: heard, roster, isAtStake: isAtStake, now: now)
         let isArrival = changes.members.contains(other)
-        if !detector.ownSeats.contains(other) { monitor.recordContact(at: heard) }
+        if !detector.ownSeats.contains(other) {
+            monitor.recordContact(at: heard, isCompanion: detector.companions.contains(other))
+        }
         if isArrival { format1Peers.remove(other) }
         return changes
     }

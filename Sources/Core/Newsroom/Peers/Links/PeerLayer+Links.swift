@@ -144,6 +144,7 @@ extension PeerLayer {
             roster.includes(link.member)
         else { return nil }
         let addressRecords = linkTable.greet(id, at: moment)
+        sight(link.member, at: link.endpoint.host)
         membership.advanceClockOnGreeting(hello.lamport, from: link.member)
         takeRank()
         if !addressRecords.isEmpty { out.write(addressRecords) }

@@ -45,6 +45,12 @@ public indirect enum Action: Hashable, Sendable, Codable {
     case networkSurveyed(NetworkSurvey)
     /// The peer of an `Effect.identifyNetwork` is on this network.
     case networkIdentified(NetworkID)
+    /// Where a host is. It precedes the host's first link or datagram, and is repeated if the place
+    /// changes.
+    case hostLocated(String, HostPlace)
+    /// Whether a machine announces that it has moved to a new newsroom, and the editor has not
+    /// dismissed that.
+    case moveAnnounced(Bool)
     /// The machine is about to sleep.
     case sleeping
     /// The machine has woken, or the sleep was cancelled.

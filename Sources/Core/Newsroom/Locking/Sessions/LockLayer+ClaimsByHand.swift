@@ -1,0 +1,44 @@
+internal import Replication
+
+/// Keeps `Claim.isByHand` true to this member's claims.
+///
+/// Ada claims a file by hand, and types in a program that Byline cannot see. If her Wi-Fi or her
+/// power fails, only a take-over moves the lock. A shutdown removes the flag, so a claim that she
+/// forgets over the weekend is free.
+extension LockLayer {
+    /// Returns the flag that one of this member's claims should have.
+    func handFlag(for mine: Claim) -> Bool? {
+        guard !node.isStopping, isByHand(mine), let knownFolders else { return nil }
+        return knownFolders.contains(where: mine.article.isInside) ? true : nil
+    }
+
+    /// Updates the flags after the newsroom's folders have changed.
+    package mutating func followFolders(_ out: inout Outbox) {
+        guard exchange(&mayFoldersHaveChanged, with: false) else { return }
+        let all = Set(roster.orderedIDs.flatMap(folders))
+        guard exchange(&knownFolders, with: all) != all else { return }
+        flagClaimsByHand(claims.heldArticles.sorted(), &out)
+    }
+
+    /// Republishes the claims whose flags are wrong. The next run decides again.
+    package mutating func flagClaimsByHand(_ articles: [ArticleID], _ out: inout Outbox) {
+        guard !membership.isOutsider, !peers.duplicateWatch.isSilent else { return }
+        let changed = articles.compactMap { article -> Claim? in
+            guard var mine = claims.lockTable.claim(of: article, by: member), mine.isHeld else {
+                return nil
+            }
+            let flag = handFlag(for: mine)
+            return exchange(&mine.isByHand, with: flag) == flag ? nil : mine
+        }
+        if !changed.isEmpty { mutableClaims.amendForThisRun(changed, &out) }
+    }
+
+    /// Returns whether a person has made one of this member's claims outside any session.
+    func isByHand(_ mine: Claim) -> Bool {
+        !isAgentClaim(mine) && sessionTable.claimOwners[mine.article]?.isLasting ?? true
+    }
+}
+
+extension ArticleID {
+    func isInside(_ folder: Text) -> Bool { "\(self)".utf8.starts(with: "\(folder)/".utf8) }
+}

@@ -49,7 +49,7 @@ class ExampleCMS(Canary):
         grace.sees("#budget [state]", "<b>Ada</b> is editing, with unsaved changes")
         grace.click("#budget .edit")
         grace.sees(f"{BAR} p", "<b>Ada</b> is editing this article")
-        grace.sees(f"{BAR} [inert]")
+        grace.sees("byline-lock textarea:read-only")
         grace.photograph("cms-locked")
 
         grace.click(f"{BAR} [data-verb=ask]")

@@ -27,7 +27,7 @@ packages_of() {
             Web)
                 packages_of browser windows
                 echo python3-venv firefox-esr python3-websockets nodejs node-{redux,react,react-dom,ws} \
-                    webkit2gtk-driver bindfs fuse3 libjs-codemirror gettext
+                    webkit2gtk-driver bindfs fuse3 libjs-{bootstrap5,codemirror} gettext
                 ;;
 
             browser) echo chromium chromium-driver ;;

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Runs a file of `Tests/LabTests/redux` with Node on Ada's host. The file starts her daemon.
-private func runNodeTests(_ file: String) async throws {
+private func runNodeTests(_ file: String, _ arguments: String...) async throws {
     try await Lab.with(hosts: 2) { lab in
         try await lab.found(["Ada", "Grace"])
         try await lab[2].start()
@@ -11,7 +11,7 @@ private func runNodeTests(_ file: String) async throws {
             [
                 "timeout", "170", "scripts/lab", "exec", "1", "env",
                 "GRACE_HOME=\(lab[2].home.path)", "node", "Tests/LabTests/redux/\(file)",
-            ], in: Command.root, environment: Command.environment(lab: lab.name)
+            ] + arguments, in: Command.root, environment: Command.environment(lab: lab.name)
         ).result()
         #expect(run.status == 0, "\(run.output)\(run.errors)")
     }
@@ -25,6 +25,11 @@ private func needs(node packages: String..., programs: String...) -> ConditionTr
         if: paths.allSatisfy(FileManager.default.fileExists(atPath:)),
         "needs \(paths.joined(separator: ", "))")
 }
+
+private let hasWidgets = [
+    "\(Command.root.path)/.build/django/packages", "/usr/share/javascript/codemirror",
+    "/usr/share/javascript/bootstrap5",
+].allSatisfy(FileManager.default.fileExists)
 
 extension LabSuite {
     /// `byline-redux.js` in Node, against real daemons.
@@ -50,6 +55,19 @@ extension LabSuite {
 
         @Test("in Firefox, another tab takes over the event stream when its reader closes")
         func firefox() async throws { try await runNodeTests("firefox.test.mjs") }
+    }
+
+    /// `<byline-lock>` around CodeMirror, TinyMCE, Select2 and a Bootstrap dialog.
+    @Suite(
+        needs(node: "ws", programs: "chromium", "firefox-esr"),
+        .enabled(if: hasWidgets, "needs Django, CodeMirror and Bootstrap"))
+    struct Widgets {
+        @Test(arguments: ["Chromium", "Firefox"])
+        func `a form misses no change, and a locked one can only be read`(browser: String)
+            async throws
+        {
+            try await runNodeTests("widgets.test.mjs", browser)
+        }
     }
 
     /// It takes every core, so `scripts/test` runs it after all other suites.

@@ -18,15 +18,21 @@ const libraries = {
   "react-dom.js": "/usr/share/nodejs/react-dom/umd/react-dom.development.js",
 };
 
-/** Serves the pages, and a copy of the daemon's module, as a CMS would that bundles it. */
-export async function serveSite() {
+const mediaTypes = { js: "text/javascript", css: "text/css" };
+
+/**
+ * Serves the pages, and a copy of the daemon's module, as a CMS would that bundles it. `folders` has the directories
+ * of more libraries, by the first part of their address.
+ */
+export async function serveSite(folders = {}) {
   const module = await (await fetch(`${daemonURL}/byline-redux.js`)).text();
   const server = createServer((request, response) => {
     const name = new URL(request.url, siteURL).pathname.slice(1);
     try {
-      const body = name === "byline-redux.js"
-        ? module : readFileSync(libraries[name] ?? new URL(`pages/${name}`, import.meta.url));
-      response.writeHead(200, { "Content-Type": name.endsWith(".js") ? "text/javascript" : "text/html" }).end(body);
+      const [folder, ...rest] = name.split("/");
+      const library = folders[folder] ? [folders[folder], ...rest].join("/") : libraries[name];
+      const body = name === "byline-redux.js" ? module : readFileSync(library ?? new URL(`pages/${name}`, import.meta.url));
+      response.writeHead(200, { "Content-Type": mediaTypes[name.split(".").at(-1)] ?? "text/html" }).end(body);
     } catch {
       response.writeHead(404).end();
     }
@@ -91,6 +97,27 @@ class Browser {
   }
 }
 
+/** The code of each key in Chromium, and its character in WebDriver. */
+const namedKeys = {
+  Backspace: [8, "\ue003"], Tab: [9, "\ue004"], Enter: [13, "\ue006"], Control: [17, "\ue009"], Escape: [27, "\ue00c"],
+  PageDown: [34, "\ue00f"], ArrowLeft: [37, "\ue012"], ArrowDown: [40, "\ue015"],
+};
+
+/** Runs in the page. In a selector, "HOST >>> INNER" reaches into a frame or a shadow root. */
+function middleOf(selector) {
+  let [root, found, left, top] = [document, null, 0, 0];
+  const frames = [];
+  for (const part of selector.split(" >>> ")) {
+    if (found?.contentDocument) frames.push(found);
+    found = root.querySelector(part);
+    root = found.shadowRoot ?? found.contentDocument;
+  }
+  found.scrollIntoView({ block: "nearest", behavior: "instant" });
+  for (const { x, y } of frames.map((frame) => frame.getBoundingClientRect())) [left, top] = [left + x, top + y];
+  const { x, y, width, height } = found.getBoundingClientRect();
+  return width > 0 && { x: Math.round(left + x + width / 2), y: Math.round(top + y + height / 2) };
+}
+
 class Tab {
   /** Calls a function in the page, and gives its result. */
   async run(body, ...values) {
@@ -99,6 +126,30 @@ class Tab {
   }
 
   until(what, condition, ...values) { return eventually(what, () => this.run(condition, ...values), 20); }
+
+  /** A layout that is still changing would make a click miss. */
+  async point(selector) {
+    let last;
+    return eventually(`${selector} rests`, async () => {
+      const before = last;
+      last = await this.run(middleOf, selector);
+      return before?.x === last.x && before?.y === last.y && last;
+    }, 20);
+  }
+
+  async click(selector, button = "left") { await this.useMouse([await this.point(selector)], button); }
+
+  async drag(selector, target) {
+    const [from, to] = [await this.point(selector), await this.point(target)];
+    const path = [0, 0.3, 0.6, 0.9, 1].map((share) =>
+      ({ x: Math.round(from.x + (to.x - from.x) * share), y: Math.round(from.y + (to.y - from.y) * share) }));
+    await this.useMouse(path, "left");
+  }
+
+  /** Presses keys such as "x", "Enter" and "Control+a". */
+  async press(...chords) {
+    for (const chord of chords) await this.useKeys(chord.split("+"));
+  }
 
   isMine(article) { return this.run((id) => globalThis.app.isMine(id), article); }
 
@@ -127,6 +178,22 @@ export class Chromium extends Browser {
         if (exceptionDetails) throw new Error(exceptionDetails.exception?.description);
         return result.value;
       },
+      /** The button is down from the first point to the last. */
+      async useMouse([first, ...others], button) {
+        const act = (type, point, more) => send("Input.dispatchMouseEvent", { type, ...point, ...more });
+        await act("mouseMoved", first);
+        await act("mousePressed", first, { button, clickCount: 1 });
+        for (const point of others) await act("mouseMoved", point, { button });
+        await act("mouseReleased", others.at(-1) ?? first, { button, clickCount: 1 });
+      },
+      async useKeys(keys) {
+        const modifiers = keys.includes("Control") ? 2 : 0;
+        const act = (type, key, text) => send("Input.dispatchKeyEvent",
+          { type, key, text, modifiers, windowsVirtualKeyCode: namedKeys[key]?.[0] ?? key.toUpperCase().charCodeAt(0) });
+        const textOf = (key) => (key === "Enter" ? "\r" : !modifiers && !namedKeys[key] && key || "");
+        for (const key of keys) await act("keyDown", key, textOf(key));
+        for (const key of [...keys].reverse()) await act("keyUp", key);
+      },
       close: () => this.send("Target.closeTarget", { targetId }),
       freeze: () => send("Page.setWebLifecycleState", { state: "frozen" }),
       thaw: () => send("Page.setWebLifecycleState", { state: "active" }),
@@ -154,8 +221,18 @@ export class Firefox extends Browser {
     const { context } = await this.send("browsingContext.create", { type: "tab" });
     const goTo = (address) => this.send("browsingContext.navigate", { context, url: address, wait: "complete" });
     await goTo(url);
+    const perform = (type, actions) => this.send("input.performActions", { context, actions: [{ type, id: type, actions }] });
     return Object.assign(new Tab(), {
       goTo,
+      useMouse(path, name) {
+        const [first, ...others] = path.map((point) => ({ type: "pointerMove", ...point }));
+        const button = ["left", "middle"].indexOf(name);
+        return perform("pointer", [first, { type: "pointerDown", button }, ...others, { type: "pointerUp", button }]);
+      },
+      useKeys(keys) {
+        const act = (type) => keys.map((key) => ({ type, value: namedKeys[key]?.[1] ?? key }));
+        return perform("key", [...act("keyDown"), ...act("keyUp").reverse()]);
+      },
       evaluate: async (expression) => {
         const answer = await this.send("script.evaluate", { expression, target: { context }, awaitPromise: true });
         if (answer.type === "exception") throw new Error(answer.exceptionDetails.text);

@@ -3,11 +3,15 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { Chromium, pageURL, serveSite, siteURL } from "./browsers.mjs";
 import { ada, eventually, grace, isFree, isHeldBy } from "./newsroom.mjs";
 
 /** The same site under names that Chromium treats as public. Only the first counts as secure. */
 const [secureSite, insecureSite] = ["http://cms.example:9000", "http://plain.example:9000"];
+
+/** Ada's own address in the lab. */
+const intranetSite = "http://10.77.0.1:9000";
 
 /** Runs a test in a browser of its own. */
 const inChromium = (context, name, body, options) => context.test(name, async () => {
@@ -21,7 +25,7 @@ const inChromium = (context, name, body, options) => context.test(name, async ()
 });
 
 test("in Chromium", async (context) => {
-  await ada.start([siteURL, secureSite, insecureSite]);
+  await ada.start([siteURL, secureSite, insecureSite, intranetSite]);
   try {
     await serveSite();
     await inChromium(context, "React's StrictMode and two components keep one lock", reactKeepsOneLock);
@@ -30,6 +34,7 @@ test("in Chromium", async (context) => {
       "--host-resolver-rules=MAP *.example 127.0.0.1", "--ip-address-space-overrides=127.0.0.1:9000=public",
       `--unsafely-treat-insecure-origin-as-secure=${secureSite}`,
     ]);
+    await inChromium(context, "a CMS on the intranet blames a stopped daemon, and not HTTPS", stoppedDaemonIsNamed);
   } finally {
     await ada.stop();
   }
@@ -91,4 +96,18 @@ async function blockedRequestsAreExplained(browser) {
   await browser.send("Browser.setPermission",
     { origin: unlisted, permission: { name: "loopback-network" }, setting: "granted" });
   await codeIs(await browser.open(pageURL({}, "tab.html", unlisted)), "originNotAllowed");
+}
+
+async function stoppedDaemonIsNamed(browser) {
+  const tab = await browser.open(pageURL({}, "tab.html", intranetSite));
+  await tab.until("the page is live", () => app.status() === "live" && !isSecureContext);
+  await ada.stop();
+  try {
+    // The first failure is that of the open stream, which gets no diagnosis.
+    await sleep(3000);
+    const label = await tab.run(() => app.byline.selectors.outageOf(app.store.getState()).label);
+    assert.equal(label, "Byline is not running. Choose Byline in the application menu.");
+  } finally {
+    await ada.start();
+  }
 }

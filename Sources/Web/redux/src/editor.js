@@ -50,6 +50,8 @@ export class Editor {
    * @type {Map<string, FormBase>}
    */
   #keptBases = new Map();
+  /** @type {Set<() => void>} */
+  #inspections = new Set();
   #lastActivity = 0;
   #parts;
 
@@ -129,6 +131,7 @@ export class Editor {
     if (!article) return notOpen(articleID(name));
     if (!article.isOpen && !article.loss) return notOpen(article.id, article.permits.colleaguesLock);
     const previous = this.#lastSaves.get(article);
+    this.inspectForms();
     // The app may have read its text already.
     const text = { edits: article.changes.edits, generation: article.base.generation };
     const { connector, http } = this.#parts;
@@ -145,7 +148,24 @@ export class Editor {
    * @param {unknown} name
    * @returns {Permit | null}
    */
-  permit(name) { return this.#articles.get(articleID(name))?.permits.request() ?? null; }
+  permit(name) {
+    this.inspectForms();
+    return this.#articles.get(articleID(name))?.permits.request() ?? null;
+  }
+
+  /**
+   * A change that a form reported only after its save began would count as unsaved.
+   * @param {() => void} inspect reports the changes of a form at once
+   * @param {AbortSignal} signal
+   */
+  beforeSaves(inspect, signal) {
+    this.#inspections.add(inspect);
+    signal.addEventListener("abort", () => this.#inspections.delete(inspect));
+  }
+
+  inspectForms() {
+    for (const inspect of this.#inspections) inspect();
+  }
 
   /**
    * Takes the result of a save that was made with a permit.
@@ -192,6 +212,7 @@ export class Editor {
    * @param {boolean} isUnsaved
    */
   setUnsaved(name, isUnsaved) {
+    if (!isUnsaved) this.inspectForms();
     const article = this.#articles.get(articleID(name));
     if (article?.changes.set(isUnsaved)) article.reconcile();
   }

@@ -1,6 +1,7 @@
 // The custom elements <byline-lock> and <byline-holder>. Their classes are made on demand, because the
 // module also runs where there is no HTMLElement.
 
+import { ContentWatcher } from "./form-content.js";
 import { listenWithFrames } from "./frames.js";
 import { LockBar } from "./lock-bar.js";
 import { LockControl } from "./lock-control.js";
@@ -42,14 +43,22 @@ const lockElementClass = (parts) => class extends HTMLElement {
       this.#control?.noteSubmission(isBlocked);
     },
   });
+  #content = new ContentWatcher(this, () => this.#mayChangeUnseen, () => this.#noteChange());
   #removal = new AbortController();
 
   /** Whether the editor has typed into a new article, which has no id yet. */
   #hasDraft = false;
+  /** The article's count of changes when the last save began. */
+  #editsInSave = 0;
 
   connectedCallback() {
     const { signal } = this.#removal = new AbortController();
     listenWithFrames(this, ["input", "beforeinput", "paste", "cut"], (event) => this.#noteInput(event), signal);
+    this.#content.watch(signal);
+    parts.editor.beforeSaves(() => {
+      this.#content.noteSave();
+      this.#editsInSave = this.#changes?.edits ?? 0;
+    }, signal);
     this.#bar.watch(signal);
     this.#submissions.watch(signal);
     parts.editor.watchFields(this, () => shownArticle(this), signal);
@@ -61,14 +70,31 @@ const lockElementClass = (parts) => class extends HTMLElement {
     this.#plan();
   }
 
-  attributeChangedCallback() { this.#plan(); }
+  /** @type {(name: string, before: string | null, after: string | null) => void} */
+  attributeChangedCallback(name, before, after) {
+    // Her press may have opened another article, whose text is no change.
+    if (before !== after) this.#content.forget();
+    this.#plan();
+  }
+
+  get #changes() { return parts.editor.find(shownArticle(this))?.changes; }
+
+  /** A change during a save must be noticed too, or the save would count for it. */
+  get #mayChangeUnseen() {
+    const changes = this.#changes;
+    const staysUnsaved = changes?.state === "unsaved" && changes.edits !== this.#editsInSave;
+    return this.#bar.guard.isEditable && !this.#hasDraft && !staysUnsaved;
+  }
 
   /**
    * A rich-text editor may cancel the event, and change the text itself.
    * @param {Event} event
    */
   #noteInput(event) {
-    if (innermostLock(event) !== this) return;
+    if (innermostLock(event) === this) this.#noteChange();
+  }
+
+  #noteChange() {
     this.#hasDraft ||= this.#control === null && !shownArticle(this);
     if (this.#bar.guard.isEditable) this.#control?.noteInput();
   }
@@ -86,13 +112,16 @@ const lockElementClass = (parts) => class extends HTMLElement {
   }
 
   #render = () => {
+    // The news may be a take-over, which must not pass over her last press.
+    this.#content.compare();
     const control = this.#control;
     // A new article has no id yet, so nobody else can have it.
     /** @type {LockView} */
     const view = control?.view ?? { state: "editing", text: "" };
     if (view.state === "editing" && control) control.wasEditable = true;
-    const lockedMode = control?.wasEditable ? "readOnly" : "inert";
-    this.#bar.show(view, view.state === "editing" || view.allowsTyping ? "editable" : lockedMode);
+    const isEditable = view.state === "editing" || Boolean(view.allowsTyping);
+    if (!isEditable) this.#content.forget();
+    this.#bar.show(view, isEditable);
     if (this.getAttribute("state") !== view.state) this.setAttribute("state", view.state);
   };
 };

@@ -40,7 +40,7 @@ const isTextField = (element) => ["input", "textarea"].includes(element.localNam
   && !wordlessTypes.includes(/** @type {Field} */ (element).type);
 
 /** @param {Element} element */
-function isVisible(element) {
+export function isVisible(element) {
   if (!element.checkVisibility?.({ checkOpacity: true, checkVisibilityCSS: true })) return false;
   const { width, height, right } = element.getBoundingClientRect();
   return width > 1 && height > 1 && right + (element.ownerDocument?.defaultView?.scrollX ?? 0) > 0;

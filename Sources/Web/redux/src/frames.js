@@ -1,17 +1,26 @@
 // Editors such as TinyMCE keep their text in a frame, whose events never reach the page.
 
 /**
- * The documents of the same-origin frames inside `root`, at any depth.
- * @type {(root: ParentNode) => Document[]}
+ * An element's open shadow root, or the document of a same-origin frame.
+ * @type {(element: Element) => Document | ShadowRoot | null | undefined}
  */
-export const frameDocuments = (root) => [...root.querySelectorAll("iframe")]
-  .flatMap(({ contentDocument: inner }) => (inner ? [inner, ...frameDocuments(inner)] : []));
+export const innerRoot = (element) => element.shadowRoot ?? /** @type {HTMLIFrameElement} */ (element).contentDocument;
 
 /**
- * Calls `visit` for each such document, and again whenever one may be new. `document.open()` keeps a
- * document but removes its listeners, so `visit` must add the same ones each time.
+ * All such roots inside `root`, at any depth.
+ * @type {(root: ParentNode) => (Document | ShadowRoot)[]}
+ */
+export const innerRoots = (root) => [...root.querySelectorAll("*")].map(innerRoot)
+  .flatMap((inner) => (inner ? [inner, ...innerRoots(inner)] : []));
+
+/** @type {(root: Node) => root is Document} */
+export const isDocument = (root) => root.nodeType === Node.DOCUMENT_NODE;
+
+/**
+ * Calls `visit` with the documents of the same-origin frames, and again whenever a frame may have a new one.
+ * `document.open()` keeps a document but removes its listeners, so `visit` must add the same ones each time.
  * @param {Document | HTMLElement} root
- * @param {(frame: Document) => void} visit
+ * @param {(frames: Document[]) => void} visit
  * @param {AbortSignal} signal
  */
 export function watchFrames(root, visit, signal) {
@@ -19,12 +28,10 @@ export function watchFrames(root, visit, signal) {
   if (!window?.frames) return;
   const onLoad = (/** @type {Event} */ { target }) => /** @type {Node} */ (target).nodeName === "IFRAME" && scan();
   const scan = () => {
-    for (const frame of frameDocuments(root)) {
-      frame.addEventListener("load", onLoad, { capture: true, signal });
-      visit(frame);
-    }
+    const roots = innerRoots(root);
+    for (const one of [root, ...roots]) one.addEventListener("load", onLoad, { capture: true, signal });
+    visit(roots.filter(isDocument));
   };
-  root.addEventListener("load", onLoad, { capture: true, signal });
   // A frame can get the focus before it has loaded.
   window.addEventListener("blur", scan, { signal });
   scan();
@@ -39,5 +46,5 @@ export function listenWithFrames(root, types, listener, signal) {
     for (const type of types) target.addEventListener(type, listener, { capture: true, passive: true, signal });
   };
   listen(root);
-  watchFrames(root, listen, signal);
+  watchFrames(root, (frames) => frames.forEach(listen), signal);
 }

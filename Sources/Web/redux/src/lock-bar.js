@@ -4,7 +4,6 @@ import { FormFocus } from "./form-focus.js";
 import { FormGuard } from "./form-guard.js";
 import { t } from "./language.js";
 
-/** @import { FormMode } from "./form-guard.js" */
 /** @import { LockView } from "./lock-view.js" */
 
 /** Milliseconds between two looks at whether the bar is in sight. */
@@ -40,8 +39,11 @@ button {
   cursor: pointer;
 }
 button:hover { background: rgb(128 128 128 / 0.2); }
-.inert { opacity: 0.6; }
-.readOnly { opacity: 0.8; }`;
+/* An opacity or a filter would put a dialog of the form under its own backdrop. */
+.readOnly {
+  outline: 2px dashed rgb(128 128 128 / 0.7); outline-offset: 2px;
+  background: repeating-linear-gradient(135deg, rgb(128 128 128 / 0.08) 0 8px, transparent 8px 16px);
+}`;
 
 /** @type {(tag: string, attributes?: Record<string, string>, ...children: (Node | string)[]) => HTMLElement} */
 function makeElement(tag, attributes = {}, ...children) {
@@ -123,13 +125,14 @@ export class LockBar {
 
   /**
    * @param {LockView} view
-   * @param {FormMode} mode
+   * @param {boolean} isEditable
    */
-  show({ state, text, choices = [], isUrgent = false, isBrief = false }, mode) {
+  show({ state, text, choices = [], isUrgent = false, isBrief = false }, isEditable) {
     const hadFocus = this.#root.activeElement !== null;
-    const isUnlocking = mode === "editable" && !this.guard.isEditable;
+    const isUnlocking = isEditable && !this.guard.isEditable;
     this.#focus.note();
-    this.guard.set(mode);
+    this.guard.set(isEditable);
+    this.#form.classList.toggle("readOnly", !isEditable);
     this.#bar.className = `bar ${text ? state : "empty"}`;
     this.#bar.classList.toggle("brief", isBrief);
     this.#bar.setAttribute("part", text ? "bar" : "");
@@ -149,7 +152,7 @@ export class LockBar {
     this.#isUrgent = isUrgent;
     if (isUrgent && !this.#host.hasAttribute("inline")) this.#float();
     else if (isUrgent || choices.length > 0) this.#floatIfHidden();
-    if (hadFocus && mode === "editable" && choices.length === 0) this.#focus.enter();
+    if (hadFocus && isEditable && choices.length === 0) this.#focus.enter();
     else if (isUnlocking) this.#focus.restore();
   }
 
@@ -185,12 +188,8 @@ export class LockBar {
   #sight() {
     const boxes = [this.#message, ...this.#choices.children].map((part) => part.getBoundingClientRect());
     if (boxes[0].width === 0) return "clear";
-    const { inert } = this.#form;
-    // An inert editor covers the bar too, but is never hit.
-    this.#form.inert = false;
     const hits = boxes.flatMap(({ x, y, width, height }) =>
       [0.1, 0.9].map((share) => this.#root.elementFromPoint(x + width * share, y + height / 2)));
-    this.#form.inert = inert;
     if (hits.includes(null)) return "outside";
     return hits.every((hit) => this.#bar.contains(hit)) ? "clear" : "covered";
   }

@@ -164,6 +164,7 @@ export class SubmissionGuard {
   /** @param {FormDataEvent} event */
   #addFields({ target, formData }) {
     if (!this.#host.hasAttribute("fields") || !this.#guards(/** @type {HTMLFormElement} */ (target))) return;
+    this.#editor.inspectForms();
     // A handler that sends the data itself after a dialog cannot be held back, so the server decides.
     const permit = this.#editor.find(this.#element.article())?.permits.request({ ignoresPause: this.#isInCommand });
     if (!permit) return;

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { DraftStore } from "../../../Sources/Web/redux/src/draft-store.js";
+import { DraftText } from "../../../Sources/Web/redux/src/draft-text.js";
 import { pass, saveAs, withOffice } from "./open-office.mjs";
 
 const scene = (name, body) => test(name, (context) => withOffice((office) => body(office, context)));
@@ -106,6 +107,19 @@ scene("a tab writes her words again when it closes, although another tab has dis
   await first.close();
   await second.close();
   assert.deepEqual(shown(await reopen(ada)), ["Mine.", true, undefined]);
+});
+
+scene("a page that is hidden after its pagehide leaves one draft", async () => {
+  const drafts = new DraftStore({ state: { self: { member: "ada" } }, listen() {} });
+  const text = new DraftText(drafts, ["budget"]);
+  const read = () => drafts.read('["ada","budget"]');
+  text.load({ json: '"First."', revision: "1" });
+  text.set("Mine.");
+  text.write();
+  const [handedOver] = await read();
+  text.write();
+  drafts.replace(undefined, handedOver);
+  assert.deepEqual((await read()).map(({ json }) => json), ['"Mine."']);
 });
 
 scene("another login gets no draft, even if it replaces hers at once", async ({ cms, ada }) => {

@@ -82,7 +82,8 @@ export class DraftText {
       if (this.saved) this.#restore();
       onFound();
     });
-    for (const draft of this.beside) draft.key ??= this.#add(undefined, draft.json, "", draft.shown.at);
+    // These fit no revision.
+    for (const draft of this.beside) draft.key ??= this.#add(undefined, draft.json, randomID(), draft.shown.at);
     this.write();
     return this.#search;
   }
@@ -149,7 +150,8 @@ export class DraftText {
 
   /** @type {(previous: string | undefined, json: string, revision: string, at: number) => string | undefined} */
   #add(previous, json, revision, at) {
-    const [owner, key] = [this.#owner, this.#id + randomID()];
+    // The same words get the same key, or a write that the next page repeats would make a second draft.
+    const [owner, key] = [this.#owner, `${this.#id} ${this.edits} ${revision}`];
     if (!owner) return undefined;
     this.#store.replace(previous, { key, owner, json, revision, at });
     return key;

@@ -27,7 +27,7 @@ import Wire
 
     private static let archives = ["advisory", "quorum", "eventful"]
     private static let files = ["byline.sqlite", "journal.sqlite"]
-    private static let backup = "/backup-before-format-6/"
+    private static let backup = "/backup-before-format-7/"
 
     private func boot(_ path: String) throws -> Boot {
         let home = try Home.open(at: path)

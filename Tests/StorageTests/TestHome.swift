@@ -125,5 +125,6 @@ func notice(
         claim: StampID(lamport: LamportStamp(clamping: stamp), member: member),
         article: try ArticleID(article),
         winner: try claim(article, stamp: stamp + 1, by: Identity().member), reason: .takenOver,
-        at: WallTime(millisecondsSinceEpoch: milliseconds))
+        at: WallTime(millisecondsSinceEpoch: milliseconds), changes: stamp % 2 == 0 ? .unsaved : nil
+    )
 }

@@ -14,8 +14,9 @@ extension Views {
         facts.laterRevision = save?.revision
         return personal(.lost, of: notice.article, facts) {
             $0.takenBack = winner?.takesBack == true ? true : nil
-            if let own {
-                $0.changes = own.changes.map { .init($0.state) }
+            // Notices from before format 7 have no changes of their own.
+            $0.changes = (notice.changes ?? own?.changes?.state).map { .init($0) }
+            if own != nil {
                 $0.savedBy = save?.by
                 $0.undoUntil = state.locking.undoDeadline(of: notice.article).map(timestamp)
             }

@@ -197,7 +197,9 @@ struct BootReader {
             return Notice(
                 claim: try cells.claimID(), article: article,
                 winner: try winner(of: cells, article),
-                reason: reason, at: WallTime(millisecondsSinceEpoch: try cells.number("at")))
+                reason: reason, at: WallTime(millisecondsSinceEpoch: try cells.number("at")),
+                changes: cells.isNull("changes")
+                    ? nil : Changes.State(rawValue: try cells.string("changes")))
         }
     }
 

@@ -146,14 +146,15 @@ struct RecordWriter {
     private func add(_ notice: Notice) throws {
         try run(
             """
-            INSERT INTO notices (lamport, member, article, winner_member, winner, reason, at)
-            VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING
+            INSERT INTO notices (lamport, member, article, winner_member, winner, reason, at,
+                changes)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING
             """,
             [
                 Int64(notice.claim.lamport.value), notice.claim.member.key.data,
                 notice.article.data, notice.winner?.member.key.data,
                 notice.winner.map { Data(ClaimCodec.encode($0)) }, notice.reason.rawValue,
-                notice.at.millisecondsSinceEpoch,
+                notice.at.millisecondsSinceEpoch, notice.changes?.rawValue,
             ])
         try pruneNotices()
     }

@@ -22,6 +22,7 @@ enum Schema {
         Migration(name: "away note", sql: awayNote),
         Migration(name: "candidate networks", sql: candidateNetworks),
         Migration(name: "forks", sql: forks),
+        Migration(name: "changes of a loss", sql: changesOfLoss),
     ]
 
     // Article ids are UTF-8 blobs, because they are compared byte by byte. The key of `peers`
@@ -229,6 +230,10 @@ enum Schema {
             other BLOB NOT NULL,
             at INTEGER NOT NULL
         ) STRICT;
+        """
+
+    private static let changesOfLoss = """
+        ALTER TABLE notices ADD COLUMN changes TEXT;
         """
 
     private static let devices = """

@@ -8,7 +8,7 @@ internal import Glibc
 /// any point, the file is either unchanged or fully upgraded.
 struct Upgrade {
     /// The format that this version writes. Raise it with the first new migration after a release.
-    static let format = 6
+    static let format = 7
 
     let path: String
     let migrator: DatabaseMigrator

@@ -2,13 +2,17 @@ internal import Newsroom
 internal import Replication
 
 /// The second half of I7: unseen losses and answers survive every restart, seen ones are not shown
-/// again, and no answer is reported twice.
+/// again, and no answer is reported twice. A new tenure may end notices, but none of unsaved text.
 final class Unseen: Checker {
     private struct NoticeSets {
         /// Notices that were reported and are on disk, but are not marked as seen.
         var unseen: Set<StampID> = []
         /// Notices that were marked as seen, with a confirming reply.
         var seen: Set<StampID> = []
+        /// Notices that a new tenure has ended. The disk may have either state.
+        var outdated: Set<StampID> = []
+        /// The losses that have left unsaved text.
+        var unsaved: Set<StampID> = []
     }
 
     private var noticeSets: [Int: NoticeSets] = [:]
@@ -18,6 +22,9 @@ final class Unseen: Checker {
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .performs(let host, .notify(.lost(let notice))):
+            if notice.changes?.isUnsaved == true {
+                noticeSets[host.index, default: NoticeSets()].unsaved.insert(notice.claim)
+            }
             // A notice whose write failed is exempt: it is still reported, but may be lost.
             if host.disk.holdsNotice(of: notice.claim) {
                 noticeSets[host.index, default: NoticeSets()].unseen.insert(notice.claim)
@@ -29,6 +36,7 @@ final class Unseen: Checker {
             let unseen = noticeSets[host.index]?.unseen.intersection(claims) ?? []
             asked[host.index, default: []].formUnion(unseen)
             noticeSets[host.index]?.unseen.subtract(claims)
+        case .reduced(let host, _, let effects): checkNewTenure(host, effects, simulation)
         case .performs(let host, .answer(let request, .diskRefused(isDone: false))):
             guard case .see(let claims) = host.process?.waiting[request] else { return }
             let unseen = asked[host.index]?.intersection(claims) ?? []
@@ -42,12 +50,36 @@ final class Unseen: Checker {
         }
     }
 
+    private func checkNewTenure(_ host: Host, _ effects: [Effect], _ simulation: Simulation) {
+        for case .write(_, let records) in effects {
+            var ended: Set<StampID> = []
+            var isClaiming = false
+            for record in records {
+                switch record {
+                case .ownClaim(let claim, _) where claim.isHeld: isClaiming = true
+                case .noticeSeen(let claim): ended.insert(claim)
+                case .answerSeen(let ask): ended.insert(StampID(lamport: ask, member: host.member))
+                default: break
+                }
+            }
+            guard isClaiming, !ended.isEmpty, let sets = noticeSets[host.index] else { continue }
+            if let lost = ended.intersection(sets.unseen).intersection(sets.unsaved).min() {
+                simulation.fail(
+                    .notices,
+                    "node \(host.index) ends the notice of unsaved text \(TraceText.name(lost))")
+            }
+            noticeSets[host.index]?.unseen.subtract(ended)
+            noticeSets[host.index]?.outdated.formUnion(ended)
+        }
+    }
+
     private func checkAnswer(
         _ heard: ReceivedAnswer, _ host: Host, _ simulation: Simulation
     ) {
         guard host.disk.holdsAnswer(to: heard.answer.ask) else { return }
         let isFresh = noticeSets[host.index, default: NoticeSets()].unseen.insert(heard.id).inserted
-        guard !isFresh || noticeSets[host.index]?.seen.contains(heard.id) == true,
+        let ended = noticeSets[host.index].map { $0.seen.union($0.outdated) } ?? []
+        guard !isFresh || ended.contains(heard.id),
             !host.hasMisbehaved, !host.isTainted
         else { return }
         simulation.fail(

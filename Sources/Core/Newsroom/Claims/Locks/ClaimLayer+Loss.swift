@@ -6,7 +6,8 @@ extension ClaimLayer {
         of mine: Claim, to winner: Claim?, _ reason: LossReason, _ out: inout Outbox
     ) {
         let notice = Notice(
-            claim: mine.id, article: mine.article, winner: winner, reason: reason, at: now.wall)
+            claim: mine.id, article: mine.article, winner: winner, reason: reason, at: now.wall,
+            changes: mine.changes?.state)
         // Mark the loss as reported, even if peers still remember the claim.
         log.ignoreReminders(of: mine.id)
         events.append(.lost(mine))

@@ -35,6 +35,7 @@ extension ClaimLayer {
         _ claim: Claim, from copy: Text?, owners: Record?, _ out: inout Outbox
     ) {
         let article = claim.article
+        endNotices(about: article, &out)
         let entry = write(claim, stamp: claim.id.lamport, &out)
         verification.beginTenure(of: article, at: moment)
         revisions.reduce(.tenureChanged(article))

@@ -106,6 +106,23 @@ extension ClaimLayer {
     package mutating func markNoticesSeen(_ ids: [StampID], _ out: inout Outbox) {
         var open = Dictionary(notices.map { ($0.id, $0) }) { stored, _ in stored }
         let seen = ids.compactMap { open.removeValue(forKey: $0) }
+        markSeen(seen, isRequest: true, &out)
+    }
+
+    /// Ends the notices that a new tenure outdates: the answers to her requests for the article,
+    /// and its harmless losses. It spares those that she has had no chance to read.
+    mutating func endNotices(about article: ArticleID, _ out: inout Outbox) {
+        let outdated = inbox.notices.values.filter { notice in
+            switch notice.announcement {
+            case .answered(let heard): heard.answer.article == article
+            case .lost(let loss): loss.article == article && loss.isHarmless
+            default: false
+            }
+        }.filter { $0.at != now.wall && !log.gate.heldNotices.contains($0.id) }
+        markSeen(outdated.sorted { $0.id < $1.id }, isRequest: false, &out)
+    }
+
+    private mutating func markSeen(_ seen: [UnseenNotice], isRequest: Bool, _ out: inout Outbox) {
         for notice in seen {
             inbox.markSeen(notice)
             if let record = notice.seenRecord { out.write([record]) }
@@ -116,7 +133,7 @@ extension ClaimLayer {
             default: continue
             }
         }
-        out.answer(.seen(seen.map(\.id)), barrier: .onAllWrites)
+        if isRequest { out.answer(.seen(seen.map(\.id)), barrier: .onAllWrites) }
         if !seen.isEmpty { out.add(.notify(.seen(seen.map(\.id))), barrier: .onAllWrites) }
     }
 }

@@ -37,10 +37,14 @@ public struct Notice: Hashable, Sendable, Codable {
     public let reason: LossReason
     /// When the loss was detected.
     public let at: WallTime
+    /// The lost claim's changes, if it has reported any.
+    public let changes: Changes.State?
 
     public init(
-        claim: StampID, article: ArticleID, winner: Claim?, reason: LossReason, at: WallTime
+        claim: StampID, article: ArticleID, winner: Claim?, reason: LossReason, at: WallTime,
+        changes: Changes.State? = nil
     ) {
+        self.changes = changes
         self.claim = claim
         self.article = article
         self.winner = winner
@@ -53,6 +57,13 @@ public struct Notice: Hashable, Sendable, Codable {
     package init(overlapWith release: Claim, at: WallTime) {
         self.init(
             claim: release.id, article: release.article, winner: release, reason: .tie, at: at)
+    }
+
+    /// Whether the loss has cost the editor no text: she had changed nothing, or her successor
+    /// began with what she had saved.
+    package var isHarmless: Bool {
+        changes == .unchanged
+            || changes == .saved && [.takenOver, .unanswered, .continued].contains(reason)
     }
 
     package var announcement: Announcement {

@@ -32,8 +32,8 @@ extension NodeActor {
         surveyor?.identify(peer) { self.report(.networkIdentified($0)) }
     }
 
-    /// Returns the action that tells the core where a host is; nil if it knows that. A host keeps its
-    /// place while no route leads there, so that an own address stays own without a cable.
+    /// Returns the action that tells the core where a host is; nil if it knows that. A host keeps
+    /// its place while no route leads there, so that an own address stays own without a cable.
     func location(of host: String) -> Action? {
         let place = surveyor?.locate(host) { self.report(.hostLocated(host, $0)) }
         guard let place, place != store.ask({ $0.peers.hostPlaces[host] }) else { return nil }

@@ -100,7 +100,8 @@ struct ClaimCommand: AsyncParsableCommand {
         }.print(json: daemon.json)
     }
 
-    /// Returns the arguments that name no directory. It warns of the others, or fails if none is left.
+    /// Returns the arguments that name no directory. It warns of the others, or fails if none is
+    /// left.
     private func withoutDirectories() async throws -> [String] {
         let home = try daemon.home.location()
         var words: [String] = []

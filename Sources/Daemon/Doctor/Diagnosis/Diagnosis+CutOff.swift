@@ -37,8 +37,8 @@ extension Diagnosis {
         }
         if reason == "hubSilent" {
             let fix =
-                "Check the VPN or the tunnel, and that the hub runs. If it is gone for good, remove "
-                + "its address with `byline peers remove`."
+                "Check the VPN or the tunnel, and that the hub runs. If it is gone for good, "
+                + "remove its address with `byline peers remove`."
             return [Finding(.cutOff, cause: cause, fix: fix)]
         }
         if reason == "behind" {

@@ -25,8 +25,8 @@ extension Views {
         return "\(who) alone in the office\(age ?? "")"
     }
 
-    /// The warning about an announced move. Anybody can announce one, so it names no newsroom, and is
-    /// a mere mention while a colleague is heard. Her guests and her linked machines are none.
+    /// The warning about an announced move. Anybody can announce one, so it names no newsroom, and
+    /// is a mere mention while a colleague is heard. Her guests and her linked machines are none.
     var moveWarning: DaemonWarning? {
         let reason = state.peers.connectivity.cutOffReason
         guard state.peers.isMoveAnnounced, reason != .listening else { return nil }
@@ -57,7 +57,8 @@ extension Views {
         ])
     }
 
-    /// The warning for `status`; nil during the few seconds that connecting takes. A move has its own.
+    /// The warning for `status`; nil during the few seconds that connecting takes. A move has its
+    /// own.
     var connectivityWarning: DaemonWarning? {
         switch state.peers.connectivity.cutOffReason {
         case nil, .listening, .sleeping, .colleaguesMoved: return nil

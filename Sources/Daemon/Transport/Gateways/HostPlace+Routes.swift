@@ -3,8 +3,8 @@ internal import NIOCore
 package import NewsroomValues
 
 extension HostPlace {
-    /// Returns where the kernel's routes lead an IP address; nil if they lead nowhere, or for a host
-    /// name. It sends no packets, and never waits.
+    /// Returns where the kernel's routes lead an IP address; nil if they lead nowhere, or for a
+    /// host name. It sends no packets, and never waits.
     package init?(ofAddress host: String) {
         guard let (address, zone) = NetworkMap.parse(host),
             let entry = KernelRoute.entry(for: address, on: zone)

@@ -13,7 +13,8 @@ final class Host {
     private(set) var invitation: HeldInvite?
     /// The machine's network address.
     var endpoint: Endpoint
-    /// The index of the host whose machine it runs on: its own, unless it is a second user's daemon.
+    /// The index of the host whose machine it runs on: its own, unless it is a second user's
+    /// daemon.
     var machine: Int
     /// The hosts that it has as configured peers, besides those of `Options.knowsAddresses`.
     var configuredPeers: [Endpoint] = []

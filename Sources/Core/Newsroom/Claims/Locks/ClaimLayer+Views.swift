@@ -88,8 +88,8 @@ extension ClaimLayer {
         peers.detector.lapsed.contains(lock.member) && !peers.isCutOff
     }
 
-    /// Returns whether a colleague is gone without a shutdown, and had claimed the file by hand. She
-    /// may still be typing in it, so the lock counts as possibly unsaved.
+    /// Returns whether a colleague is gone without a shutdown, and had claimed the file by hand.
+    /// She may still be typing in it, so the lock counts as possibly unsaved.
     public func isLeftByHand(_ lock: Claim) -> Bool {
         lock.isByHand == true && peers[lock.member]?.status ?? .gone == .gone
             && !peers.isOutOfReach(lock.member) && !isSameEditor(member, lock.member)

@@ -94,7 +94,8 @@ package struct ConnectivityMonitor: Hashable, Sendable {
         suspectsPartition = fellSilentTogether(peers)
     }
 
-    /// Colleagues leave one by one or say goodbye, whereas a network failure silences them together.
+    /// Colleagues leave one by one or say goodbye, whereas a network failure silences them
+    /// together.
     func fellSilentTogether(_ peers: [MemberID: Peer]) -> Bool {
         // order-free: a maximum and a count
         let times = peers.values.compactMap { $0.isDown ? nil : $0.heard }

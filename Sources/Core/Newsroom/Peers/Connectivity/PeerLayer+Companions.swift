@@ -46,8 +46,8 @@ extension PeerLayer {
     }
 
     /// A node has companions only if it has a colleague elsewhere, and a way to tell whether it
-    /// would hear her. That spares two daemons that try Byline on one machine, and a terminal server
-    /// that has never met a laptop.
+    /// would hear her. That spares two daemons that try Byline on one machine, and a terminal
+    /// server that has never met a laptop.
     private var companions: Set<MemberID> {
         guard !whereabouts.onThisMachine.isEmpty || !linkedMachines.isEmpty, !needsMajority,
             !roster.isSeat(member)

@@ -39,13 +39,13 @@ extension FailureDetector {
         if (isAnyExpected || hasNetworkChanged) && isAllSilent { loseContact(roster, &changes) }
         let canJudge = (hasWitness || !isAnyExpected) && !hearsNobody
         for (other, peer, heard) in missing {
-            let isJudged = canJudge || ownSeats.contains(other)
+            let isOverdue = now - heard > goneAfter
             if peer.isDown {
                 setGone(other, since: now, &changes)
-            } else if isJudged, now - heard > goneAfter {
+            } else if isOverdue, canJudge || ownSeats.contains(other) {
                 // The grace period counts from the last sign of life, not from this tick.
                 setGone(other, since: heard + goneAfter, &changes)
-            } else if peer.heard != nil && peer.status == .here {
+            } else if peer.heard != nil, peer.status == .here, !(isOverdue && hearsNobody) {
                 setQuiet(other, &changes)
             }
         }

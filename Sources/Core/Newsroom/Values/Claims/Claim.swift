@@ -91,8 +91,8 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     /// True if the claim was made while its claimant was cut off. The claimant removes the mark
     /// once it has been connected or alone for a while without a rival.
     public var wasCutOff: Bool?
-    /// True if it is a claim by hand of a file, in which its editor may be typing unseen. It matters
-    /// only while she is gone: see `isLeftByHand`.
+    /// True if it is a claim by hand of a file, in which its editor may be typing unseen. It
+    /// matters only while she is gone: see `isLeftByHand`.
     public var isByHand: Bool?
     /// How its tenure began. It is nil under `quorum`, and if the claim was sent or stored without
     /// one.

@@ -40,7 +40,8 @@ import Testing
                     queue.append(.hashed(path, reading))
                 case .capture(let path, let count, _):
                     queue.append(.captured(path, reading(of: path), prefix: count.map { _ in "" }))
-                case .keep(let path, _, .saved, let obsolete):
+                case .keep(let path, _, let reason, let obsolete)
+                where reason == .saved || !followed.knowsWriter:
                     kept.append(path)
                     if obsolete != nil { thinned += 1 }
                 case .keep(let path, _, let reason, _): replaced.append("\(reason) \(path)")
@@ -236,10 +237,38 @@ import Testing
         text.isCopied = true
         let clock = ClockReading(monotonic: .zero, wall: .zero)
         _ = files.followRead(of: "indexed", at: .zero)
-        for path in ["1", "2", "3"] { _ = files.followSave(text, of: path, at: clock) }
+        for path in ["1", "2", "3"] {
+            _ = files.followSave(text, of: path, knowsWriter: true, at: clock)
+        }
         let answers = ["indexed", "1", "2", "3", "2"].map {
             files.reserveCopy(of: $0, size: 45 << 20)
         }
         #expect(answers == [false, true, true, false, true])
+    }
+
+    @Test(arguments: [(3, false, 3), (6, false, 0), (6, true, 6)])
+    mutating func `a script's pages raise no alarm, but Save All of old windows does`(
+        count: Int, isFromWindows: Bool, alarms: Int
+    ) {
+        let pages = (1...count).map { "\($0).md" }
+        for page in pages {
+            open(page, with: isFromWindows ? Self.old : "Rain on Monday.")
+            download(isFromWindows ? Self.adas : "Snow since Tuesday.", to: page)
+        }
+        for page in pages { write(isFromWindows ? Self.graces : "Sun until Friday.", to: page) }
+        wait()
+        #expect(alerts.count == alarms && kept.count == count)
+    }
+
+    @Test(arguments: [(adas + " More", 1), (adas.replacing("six", with: "seven"), 0), ("a\0", 0)])
+    mutating func `an unknown writer's text gives way only to an insertion`(
+        next: String, count: Int
+    ) {
+        followed.knowsWriter = false
+        for text in [Self.old, Self.adas, next] {
+            write(text, to: "a.md")
+            wait()
+        }
+        #expect(kept.count == 3 && thinned == count)
     }
 }

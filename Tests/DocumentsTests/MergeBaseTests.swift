@@ -88,6 +88,24 @@ import Testing
         }
     }
 
+    @Test(arguments: [false, true])
+    func `no merge puts back a sentence that Grace has added and deleted again`(isRedone: Bool) {
+        let steps: [(String, Holder, String?)] = [
+            ("b", .ada, nil), ("a", .ada, "b"), ("g", .me, "b"), ("g+", .me, "g"), ("g", .me, "g+"),
+            ("g+", .me, "g"),
+        ]
+        let saves = steps.map { revision, author, base in
+            var save = Revision(revision: revision, by: author, at: Timestamp(milliseconds: 0))
+            save.base = base
+            return save
+        }
+        var conflict = OpenConflict(of: "a.md")
+        conflict.add(["a", "g+"].map { ConflictText($0, among: Array(saves.prefix(4))) })
+        let view = ConflictView(
+            conflict, revision: "a", saves: Array(saves.prefix(isRedone ? 6 : 5)))
+        #expect(view.rivals.map(view.base) == [isRedone ? "b" : nil])
+    }
+
     @Test(arguments: [Scenario.Program.vim, .neovim], [false, true])
     func `no merge puts back an overwrite that Ada has reloaded and cut`(
         program: Scenario.Program, editsOn: Bool

@@ -1,3 +1,4 @@
+import Glibc
 import TestSupport
 import Testing
 
@@ -51,15 +52,62 @@ import Testing
         #expect(try access(of: path) == expected && Files.text(of: path) == "A")
     }
 
-    @Test(arguments: [["600"], ["640"], ["644"], ["600", "644"], ["644", "600"]])
-    func `a deleted file is restored as private if its text ever was`(modes: [String]) throws {
+    private func restoreAfterDeletion(of article: String = "desk/a") throws -> String {
+        try scratch.sh("rm -f desk/a.md")
+        return try store.restore(try #require(store.versions(of: article).last), beside: path)
+    }
+
+    @Test(arguments: [
+        (["600"], "600"), (["640"], "660"), (["644"], "666"), (["600", "644"], "600"),
+        (["644", "600"], "600"), (["600", "660"], "600"), (["660", "644"], "660"),
+    ])
+    func `a deleted file is restored for the fewest readers that its text has had`(
+        modes: [String], beforeUmask: String
+    ) throws {
         for mode in modes {
             try scratch.sh("chmod \(mode) desk/a.md")
-            try store.keep(path, of: "a", because: .saved)
+            try store.keep(path, of: "desk/a", because: .saved)
         }
-        try scratch.sh("rm desk/a.md; touch usual")
-        let restored = try store.restore(try #require(store.versions(of: "a").last), beside: path)
-        let usual = try access(of: scratch.root + "/usual")
-        #expect(try access(of: restored) == (modes == ["644"] ? usual : "0o600"))
+        try Files.create(
+            scratch.root + "/usual", [], mode: try #require(UInt32(beforeUmask, radix: 8)))
+        #expect(try access(of: restoreAfterDeletion()) == access(of: scratch.root + "/usual"))
+    }
+
+    @Test(arguments: [(true, "0o660 " + list), (false, "0o600")])
+    func `a deleted file's ACL counts only if its directory gives it to every file`(
+        isUsual: Bool, expected: String
+    ) throws {
+        if isUsual { try setList("default", on: scratch.root + "/desk") }
+        try setList("access", on: path)
+        try store.keep(path, of: "desk/a", because: .saved)
+        #expect(try access(of: restoreAfterDeletion()) == expected)
+    }
+
+    @Test(.enabled(if: geteuid() == 0, "needs root"))
+    func `a file of the lawyers' group is restored as private`() throws {
+        try scratch.sh("chgrp 4711 desk/a.md; chmod 660 desk/a.md")
+        try store.keep(path, of: "desk/a", because: .saved)
+        #expect(try access(of: restoreAfterDeletion()) == "0o600")
+    }
+
+    @Test(arguments: [false, true])
+    func `another directory's group does not get a text`(isMoved: Bool) throws {
+        try scratch.sh("chmod 660 desk/a.md")
+        try store.keep(path, of: "desk/a", because: .saved)
+        if isMoved {
+            store.copyVersions(from: "desk/a", to: "sport/a")
+        } else {
+            try scratch.sh("rm -r desk")
+        }
+        #expect(try access(of: restoreAfterDeletion(of: isMoved ? "sport/a" : "desk/a")) == "0o600")
+    }
+
+    @Test func `a group that cannot be kept loses only its own entry of an ACL`() throws {
+        let open = Self.list.replacing("04000000", with: "04000600")
+        _ = try python("os.setxattr(p, 'system.posix_acl_access', bytes.fromhex('\(open)'))", path)
+        var list = try #require(AccessList(.access, of: path))
+        list.restrictOwningGroup()
+        try Files.create(scratch.root + "/new", mode: 0o600, fill: list.apply)
+        #expect(try access(of: scratch.root + "/new") == "0o660 " + Self.list)
     }
 }

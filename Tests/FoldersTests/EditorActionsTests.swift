@@ -34,7 +34,7 @@ import Testing
     private func keep(_ texts: String...) throws {
         for text in texts {
             try VersionStore(in: home.state).keep(
-                text: Array(text.utf8), of: article, because: .opened, isPrivate: false)
+                text: Array(text.utf8), of: article, because: .opened, readers: .everybody)
         }
     }
 
@@ -198,5 +198,16 @@ import Testing
         #expect(names[0] == "原稿 ２０２７" && names[3] == "#1 Stories")
         #expect(throws: Obstacle.self) { try FolderName.validated("# 1 Stories") }
         #expect(names[1].hasPrefix("กกก") && names[1] != names[2])
+    }
+
+    @Test func `an open conflict refuses the deletion of all versions`() async throws {
+        try keep("Long ago.\n", base, own, adas)
+        let kept = try KeptVersions(of: path, in: home)
+        let open = try await conflict()
+        #expect(await problem { try kept.delete() } == .neededByConflict)
+        #expect(kept.all.count == 4)
+        try await open.discard(open.rival(nil))
+        try kept.delete()
+        #expect(kept.all.isEmpty && Files.text(of: path) == own)
     }
 }

@@ -74,8 +74,43 @@ import Testing
         try scratch.sh("mkdir notes; touch notes/c.md d.md; " + script)
         let folder = Folder(root: scratch.root, name: "Articles")
         let files = ["a.md", "notes/c.md", "d.md"]
-        #expect(files.filter(folder.listFilesIgnoredByGit()) == ignored)
+        #expect(files.filter(folder.listLeftOutFiles()) == ignored)
         #expect(
-            files.filter { FolderFile(folder: folder, relativePath: $0).isIgnoredByGit } == ignored)
+            files.filter { FolderFile(folder: folder, relativePath: $0).isLeftOut } == ignored)
+    }
+
+    @Test(.timed) func `a submodule's ignored files are not listed`() throws {
+        try scratch.sh(
+            """
+            git init -q sub; cd sub; echo note.md > .gitignore; touch note.md c.md; git add .
+            git -c user.name=a -c user.email=a@b commit -qm sub; cd ..; git add sub 2> /dev/null
+            """)
+        let folder = Folder(root: scratch.root, name: "Articles")
+        #expect(
+            ["a.md", "sub/c.md", "sub/note.md"].filter(folder.listLeftOutFiles()) == ["sub/note.md"]
+        )
+        #expect(FolderFile(folder: folder, relativePath: "sub/note.md").isLeftOut)
+    }
+
+    @Test(.timed) func `no query runs a monitor that the repository names`() throws {
+        try scratch.sh("git config core.fsmonitor 'touch \(scratch.root)/ran;'; touch a.md")
+        let folder = Folder(root: scratch.root, name: "Articles")
+        #expect(!git.mayHaveOwnFilters && !folder.listLeftOutFiles()("a.md"))
+        #expect(!FolderFile(folder: folder, relativePath: "a.md").isLeftOut)
+        _ = git.hasWritten(path)
+        #expect(Files.isMissing(scratch.root + "/ran"))
+        try scratch.sh("git status > /dev/null; test -e ran")
+    }
+
+    @Test(
+        .timed,
+        arguments: [
+            "git config filter.x.clean cat", "git config lfs.extension.x.clean cat",
+            "git config -f more filter.x.clean cat; git config include.path ../more",
+            "echo '[' >> .git/config",
+        ])
+    func `a repository's own filters are found`(script: String) throws {
+        try scratch.sh(script)
+        #expect(git.mayHaveOwnFilters)
     }
 }

@@ -18,13 +18,16 @@ import Testing
     }
 
     @discardableResult
-    private func save(_ text: String, of article: String = "a", daysAgo: Int64 = 0) throws
+    private func save(
+        _ text: String, of article: String = "a", daysAgo: Int64 = 0,
+        because reason: VersionReason = .saved
+    ) throws
         -> FileContent
     {
         let content = try store.capture(
             try scratch.write("a.md", text), size: Int64(text.utf8.count))
         let time = Timestamp(milliseconds: Timestamp.now.milliseconds - daysAgo * 86_400_000)
-        try store.keep(content, of: article, because: .saved, at: time)
+        try store.keep(content, of: article, because: reason, at: time)
         return content
     }
 
@@ -41,7 +44,7 @@ import Testing
 
     @Test mutating func `the age and size limits evict the oldest versions first`() throws {
         store.limits.totalMiB = 1
-        try save("too old", daysAgo: 46)
+        try save("too old", of: "b", daysAgo: 46)
         let contents = try ["a", "b", "c"].map { try save(String(repeating: $0, count: 400_000)) }
         let inUse = try store.capture(try scratch.write("b.md", "in use"), size: 6)
         store.prune(sparing: [inUse.digest])
@@ -130,7 +133,7 @@ import Testing
         let header = "PK\u{3}\u{4}" + String(repeating: "\0", count: 26)
         let archive = header + "mimetypeapplication/vnd.oasis.opendocument.spreadsheetPK"
         for text in [archive, "a,b"] {
-            try store.keep(text: Array(text.utf8), of: "a", because: .unsaved, isPrivate: false)
+            try store.keep(text: Array(text.utf8), of: "a", because: .unsaved, readers: .everybody)
         }
         let paths = try store.versions(of: "a").map {
             try store.restore($0, beside: scratch.root + "/a.csv")
@@ -149,5 +152,68 @@ import Testing
         try scratch.sh("chmod u+w \(version.path); echo x > \(version.path)")
         #expect(throws: FolderError.self) { try store.restore(version, beside: document) }
         #expect(FileMetadata(scratch.root + "/a.restored-ba7816bf-3.md") == nil)
+    }
+
+    private func texts(of article: String = "a") -> [String] {
+        store.versions(of: article).compactMap { Files.text(of: $0.path, limit: 8) }
+    }
+
+    @Test(arguments: [(44, ["old", "new"]), (46, [])] as [(Int64, [String])])
+    func `a text lasts 45 days from the next one`(days: Int64, kept: [String]) throws {
+        try save("old", daysAgo: 44 + days)
+        try save("new", daysAgo: days)
+        store.prune(sparing: [])
+        #expect(texts() == kept)
+    }
+
+    @Test mutating func `old photos go before today's saves, but an old overwritten text stays`()
+        throws
+    {
+        store.limits.totalMiB = 1
+        let big = { (mark: Int, count: Int) in "\(mark)" + String(repeating: " ", count: count) }
+        try save(big(0, 90_000), of: "lost", daysAgo: 40, because: .replaced)
+        for photo in 1...10 { try save(big(photo, 100_000), of: "\(photo)", daysAgo: 30) }
+        for draft in 1...6 { try save(big(draft, 120_000)) }
+        store.prune(sparing: [])
+        #expect(texts().count == 6 && texts(of: "lost").count == 1)
+        #expect((1...10).count { !texts(of: "\($0)").isEmpty } == 2)
+    }
+
+    @Test func `opening a text adds a row only if it has not been the last for a day`() throws {
+        for (text, days) in [("a", 4), ("b", 3), ("c", 0), ("d", 0)] {
+            try save(text, daysAgo: Int64(days))
+        }
+        for text in ["b", "c", "d", "a"] { try save(text, because: .opened) }
+        #expect(texts() == ["a", "b", "c", "d", "a"])
+    }
+
+    @Test(arguments: [
+        (#""days": 14, "totalMiB": 500, "fileMiB": 50"#, 45),
+        (#""days": 14, "totalMiB": 1024, "fileMiB": 80"#, 45),
+        (#""days": 14, "totalMiB": 1024, "fileMiB": 50"#, 14),
+        (#""days": 20, "totalMiB": 500, "fileMiB": 50"#, 20),
+    ])
+    func `the old default of 14 days is replaced, but not her choice`(limits: String, days: Int)
+        throws
+    {
+        let home = try HomeLocation(home: scratch.root + "/state")
+        try scratch.write("state/folders.json", #"{"folders": [], "versions": {\#(limits)}}"#)
+        var settings = try FolderSettings.load(from: home)
+        #expect(settings.versions?.days == days)
+        settings.versions?.days = 14
+        settings.versions?.totalMiB = 300
+        try settings.save(in: home)
+        #expect(try FolderSettings.load(from: home).versions?.days == 14)
+    }
+
+    @Test func `deleting an article's texts leaves them under no name`() throws {
+        try save("other", of: "b")
+        try save("secret", of: "b")
+        try save("secret")
+        let present = try save("present")
+        store.copyVersions(from: "a", to: "0000")
+        store.deleteTexts(of: "a", sparingCopyOf: present)
+        #expect(store.versionsByArticle.joined().map(\.bytes) == [5] && texts(of: "b") == ["other"])
+        #expect(objects.count == 2 && objects.contains(present.digest))
     }
 }

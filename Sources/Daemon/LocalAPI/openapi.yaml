@@ -381,6 +381,25 @@ paths:
         '200': { description: The versions, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/KeptVersion' } } } } }
         '403': { $ref: '#/components/responses/Outside' }
         '409': { $ref: '#/components/responses/Failed' }
+  /v1/documents/{article}/deletion:
+    parameters: [{ $ref: '#/components/parameters/article' }]
+    get:
+      tags: [Documents and this machine]
+      summary: Says what deleting the kept versions of a document means, for the editor to confirm. It changes nothing.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The sentences, content: { application/json: { schema: { type: object, required: [editorText], properties: { editorText: { type: string } } } } } }
+        '403': { $ref: '#/components/responses/Outside' }
+        '409': { $ref: '#/components/responses/Failed' }
+    post:
+      tags: [Documents and this machine]
+      summary: Deletes the kept versions of a document, like `byline versions --delete --yes`. The document is not changed.
+      requestBody: { $ref: '#/components/requestBodies/Nothing' }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/Done' }
+        '403': { $ref: '#/components/responses/Outside' }
+        '409': { $ref: '#/components/responses/Failed' }
   /v1/documents/{article}/diff:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
@@ -400,7 +419,7 @@ paths:
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [revision], properties: { revision: { $ref: '#/components/schemas/RevisionPrefix' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: The new file, content: { application/json: { schema: { type: object, required: [path, revision], properties: { path: { type: string }, revision: { type: string } } } } } }
+        '200': { description: The new file, content: { application/json: { schema: { type: object, required: [path, revision], properties: { path: { type: string }, revision: { type: string }, private: { type: boolean, description: 'Whether only the editor can read it' } } } } } }
         '403': { $ref: '#/components/responses/Outside' }
         '409': { $ref: '#/components/responses/Failed' }
   /v1/documents/{article}/merge:

@@ -52,6 +52,15 @@ public struct FileGuard: Sendable {
         return nil
     }
 
+    /// Releases the claims of this conversation and of its sub-agents.
+    public func releaseAll() async throws(ClientError) {
+        for lock in try await client.locks() where lock.holder.isSelf {
+            guard let owner = lock.guardSession, owner == session || lock.mainSession == session
+            else { continue }
+            try await client.release(lock.article, in: owner)
+        }
+    }
+
     private func claim(
         _ file: FolderFile, from current: Lock?, for lease: Duration
     ) async throws(ClientError) -> String? {

@@ -2,7 +2,7 @@ public import BylineClient
 internal import DocumentIO
 public import FoundationEssentials
 
-/// What a coding agent passes to a hook before it runs a tool.
+/// What a coding agent passes to a hook when it runs a tool, or ends a conversation.
 public struct HookInput: Sendable {
     /// The files that the tool will write. A path is relative if the agent names no directory.
     public let paths: [String]
@@ -12,6 +12,8 @@ public struct HookInput: Sendable {
     let conversation: String?
     /// The sub-agent that runs the tool; nil for the conversation's main agent.
     let subagent: String?
+    /// Whether the conversation is over, as after Claude Code's `/clear`.
+    public let endsConversation: Bool
 
     private struct Fields: Decodable {
         struct ToolInput: Decodable {
@@ -30,7 +32,8 @@ public struct HookInput: Sendable {
         }
 
         let toolName: String?
-        let toolInput: ToolInput
+        let toolInput: ToolInput?
+        let hookEventName: String?
         let cwd: String?
         /// Cursor gives these instead.
         let workspaceRoots: [String]?
@@ -41,14 +44,22 @@ public struct HookInput: Sendable {
     public init(json: Data) throws(Obstacle) {
         let decoder = JSONDecoder()
         decoder.keyDecodingStrategy = .convertFromSnakeCase
-        guard let fields = try? decoder.decode(Fields.self, from: json) else {
+        let fields = try? decoder.decode(Fields.self, from: json)
+        conversation = fields?.sessionId.flatMap { $0.isEmpty ? nil : $0 }
+        subagent = fields?.agentId
+        endsConversation = fields?.hookEventName == "SessionEnd"
+        guard !endsConversation else {
+            paths = []
+            searchedDirectory = nil
+            return
+        }
+        guard let fields, let input = fields.toolInput else {
             throw Obstacle(
                 "standard input is not a hook's JSON; pass an object such as "
                     + #"{"tool_input": {"file_path": "story.md"}}"#)
         }
         let roots = fields.workspaceRoots ?? []
         let cwd = fields.cwd.flatMap { $0.isEmpty ? nil : $0 }
-        let input = fields.toolInput
         let directory = cwd ?? roots.first ?? ""
         var named: [String] = []
         if !Self.onlyReads(fields.toolName) {
@@ -83,8 +94,6 @@ public struct HookInput: Sendable {
         let needsFile = input.oldString.map { !$0.isEmpty } ?? (fields.toolName == "replace")
         searchedDirectory =
             needsFile && named.contains { Self.isRelative($0) && !exists($0) } ? directory : nil
-        conversation = fields.sessionId.flatMap { $0.isEmpty ? nil : $0 }
-        subagent = fields.agentId
     }
 
     /// Throws if the tool may find its file in a folder, under another path than it has named.

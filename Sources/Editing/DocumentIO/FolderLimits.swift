@@ -20,8 +20,6 @@ package enum FolderLimits {
     static let captureGrace = Duration.seconds(60)
     /// After a larger version is kept, the store is pruned at once.
     package static let largeVersion: Int64 = 1 << 20
-    /// An article gets this many times the room for overwritten and unsaved texts as for others.
-    static let lastCopyWeight: Int64 = 4
     /// A document's read this soon after a read of git's index is attributed to git.
     package static let gitGlance = Duration.milliseconds(100)
     /// The longest that reads are attributed to a command of Byline, which may have been killed.

@@ -58,7 +58,7 @@ public struct FolderSettings: Codable, Hashable, Sendable {
             return FolderSettings()
         }
         let bytes = try Files.read(path, limit: FolderLimits.settingsBytes)
-        guard let settings = try? APICoding.decode(Self.self, from: Data(bytes)),
+        guard var settings = try? APICoding.decode(Self.self, from: Data(bytes)),
             settings.folders.allSatisfy({ $0.path.hasPrefix("/") })
         else {
             throw FolderError(
@@ -66,6 +66,7 @@ public struct FolderSettings: Codable, Hashable, Sendable {
                 command: "delete it, and add your folders again with `byline folder add`"
             )
         }
+        settings.versions?.migrate()
         return settings
     }
 

@@ -17,6 +17,9 @@ package enum DocumentLimits {
     /// If more documents than this are written together, the writes count as a script's and not as
     /// an editor's saves. *Save All* writes several.
     static let bulkChange = 10
+    /// If more documents than this are written together, a script may have generated them, which
+    /// reads none.
+    static let generatedFiles = 3
     /// The size in bytes of the largest file whose words are compared.
     package static let comparedBytes = 1 << 20
     /// The bytes that one folder's copies of followed documents above ``comparedBytes`` may take.
@@ -25,6 +28,9 @@ package enum DocumentLimits {
     /// An autosave stays a version if the next save lacks this many of its phrases, as it does a
     /// sentence.
     static let lostPhrases = 10
+    /// The same if the next save may be a colleague's. One insertion loses fewer, but a correction
+    /// does not.
+    static let lostPhrasesOfUnknownWriter = 3
     /// The maximum memory, in bytes, for the phrases of one folder's followed documents.
     static let phraseBytes = 16 << 20
     /// How many recent possible bases a followed document keeps in addition to its first.

@@ -196,7 +196,8 @@ final class OpenFile {
 
     private func keep(_ text: [UInt8], because reason: VersionReason) throws(FolderError) {
         try runner.services.versions?.keep(
-            text: text, of: document.article, because: reason, isPrivate: wasPrivate)
+            text: text, of: document.article, because: reason,
+            readers: wasPrivate ? .owner : .everybody)
     }
 
     /// Copies a buffer with unsaved changes into the version store, and says what happened.

@@ -50,11 +50,21 @@ export function openVersions(
 ) {
   const sheet = new Sheet(t("Earlier versions of {article}", { article: name }), { isWide: true });
   const restore = async (/** @type {Version} */ { revision }) => {
-    const { path } = await onDocument(article, "restore", { revision });
-    say(
-      t("The version is beside the article, as {file}. The article has not changed.", { file: words.shortName(path) }),
-    );
+    const copy = await onDocument(article, "restore", { revision });
+    const file = words.shortName(copy.path);
+    const done = t("The version is beside the article, as {file}. The article has not changed.", { file });
+    say(copy.private ? `${done} ${t("Only you can read it.")}` : done);
   };
+  const deleteAll = async () => {
+    await onDocument(article, "deletion", {});
+    say(t("The versions are deleted."));
+  };
+  const askToDelete = () =>
+    sheet.load(t("Loading…"), async () => {
+      const { editorText } = await onDocument(article, "deletion");
+      const label = t("Delete these versions");
+      sheet.fill([paragraph(editorText)], [{ label, verb: "delete", style: "danger", run: deleteAll }]);
+    });
   const show = (/** @type {Version} */ version) =>
     sheet.load(t("Comparing the texts…"), async () => {
       const changes = await onDocument(article, "diff", { revision: version.revision });
@@ -103,6 +113,7 @@ export function openVersions(
           ? [
               paragraph(t("Restoring writes a copy beside the article, and changes nothing else."), "faint"),
               make("ul", { class: "list" }, ...items),
+              make("p", {}, button(t("Delete these versions"), askToDelete, { class: "quiet", "data-verb": "deletion" })),
             ]
           : [paragraph(none)],
       );

@@ -94,9 +94,9 @@ import Testing
         try await run("echo New. > .part; mv .part new.md", on: desk)
         try await run("echo Mine. > story.md", on: desk)
         try await run("echo Mine. Hers. > .part; mv .part story.md", on: desk)
-        try await run("echo Mine. Hers. More. > story.md", on: desk)
+        try await run("echo Mine. Ours. > story.md", on: desk)
         #expect(
-            kept(on: desk) == ["written Mine.", "written Mine. Hers.", "written Mine. Hers. More."])
+            kept(on: desk) == ["written Mine.", "written Mine. Hers.", "written Mine. Ours."])
         #expect(kept(on: desk, "Articles/new.md").isEmpty && desk.alerts.isEmpty)
     }
 
@@ -127,5 +127,52 @@ import Testing
         #expect(ada.alerts.contains { $0.conflict == true }, "\(ada.alerts.map(\.text))")
         #expect(Set(kept(on: ada)).isSuperset(of: ["opened One.", "conflicting Grace."]))
         withExtendedLifetime(emacs) {}
+    }
+
+    @Test func `autosaves in Dropbox leave two versions a minute`() async throws {
+        try grace.sh("rm -r .stfolder; mkdir .dropbox.cache")
+        let desk = try await TestDesk(office.grace, .copy)
+        for word in ["a", "b", "c", "d"] {
+            try await run("printf '\(word) ' >> story.md", on: desk)
+        }
+        #expect(kept(on: desk) == ["written One.\na", "written One.\na b c d"])
+    }
+
+    @Test(.enabled(if: seesReads, "needs fanotify"), arguments: [false, true])
+    func `no alert says that a text is kept if the disk has refused it`(isHeld: Bool) async throws {
+        try await run("cat story.md")
+        if isHeld { try await office.ada.hold(story) }
+        try await run(download("echo \(Self.adas)"))
+        let articles = office.grace.home.state + "/versions/articles"
+        try await run("rm -rf \(articles); touch \(articles); echo One. Grace replies. > story.md")
+        #expect(grace.alerts.map(\.lostText) == [true] && kept(on: grace).isEmpty)
+        #expect(!grace.alerts.contains { $0.text.contains("has kept") || $0.keptVersion == true })
+    }
+
+    @Test(.enabled(if: seesReads, "needs fanotify"))
+    func `she can delete a note that she has read and shredded`() async throws {
+        let search = "! grep -rq One \(office.grace.home.state)/versions"
+        try await run("cat story.md")
+        try await run("shred -u story.md")
+        try #require(kept(on: grace).contains { $0.hasSuffix("One.") })
+        try await office.grace.byline(
+            "versions \(story) --delete", exits: 1, saying: "for good", "--yes")
+        try await office.grace.byline("versions \(story) --delete --yes", saying: "Deleted")
+        await office.watch(grace)
+        try grace.sh(search)
+        try await run("echo One. > read.md")
+        try await run(download("echo One more.", to: "read.md"))
+        try await office.grace.byline("versions Articles/read.md --delete --yes")
+        await grace.finish()
+        try grace.sh(search)
+    }
+
+    @Test(.enabled(if: seesReads, "needs fanotify"))
+    func `the question before a deletion names an unread alert`() async throws {
+        try await run("cat story.md")
+        try await run(download("echo \(Self.adas)"))
+        try await run("echo One. Grace replies. > story.md")
+        try await office.grace.byline(
+            "versions \(story) --delete", exits: 1, saying: "unread alert", "lacks the changes")
     }
 }

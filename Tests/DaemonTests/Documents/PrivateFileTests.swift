@@ -47,11 +47,16 @@ import Testing
         #expect(FileMetadata(restored).map { $0.mode & 0o777 } == 0o600)
     }
 
-    @Test(.timed) func `a note that git ignores is claimed only by hand, and is not listed`()
+    @Test(
+        .timed,
+        arguments: [
+            "rm -r .stfolder; git init -q; echo note.md > .gitignore; touch note.md; git add .",
+            "echo note.md >> .stignore; touch note.md",
+        ])
+    func `a note that is not synced is claimed only by hand, and is not listed`(script: String)
         async throws
     {
-        try desk.sh(
-            "rm -r .stfolder; git init -q; echo note.md > .gitignore; touch note.md; git add .")
+        try desk.sh(script)
         let desk = try await TestDesk(office.ada, .copy)
         let emacs = try desk.launch("emacs")
         for file in ["note.md", "story.md"] {
@@ -67,5 +72,25 @@ import Testing
 
     @Test func `her home directory is refused as a folder`() async throws {
         try await office.ada.byline("folder add ~ --copy", exits: 1, saying: "your private files")
+    }
+
+    @Test(.timed, arguments: [false, true])
+    func `git runs a repository's filter only in a folder that she has added`(isAdded: Bool)
+        async throws
+    {
+        let directory = isAdded ? desk.root : desk.root + "/archive"
+        try desk.sh(
+            """
+            rm -r .stfolder; mkdir -p \(directory); cd \(directory)
+            test -e .byline || echo Archive > .byline
+            git init -q; echo One. > a.md; echo '* filter=x' > .gitattributes; git add a.md
+            git config filter.x.clean 'touch \(desk.root)/.ran; cat'; touch -d yesterday a.md
+            """)
+        let file = try #require(try FolderFile.at(directory + "/a.md"))
+        let runner = DocumentRunner(
+            file, Document(file.article, .init(.watcher, access: .always)),
+            services: .init(home: office.ada.home, client: office.ada.client, versions: nil))
+        _ = runner.isCheckedOut
+        #expect(Files.isMissing(desk.root + "/.ran") == !isAdded)
     }
 }

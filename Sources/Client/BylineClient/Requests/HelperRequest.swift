@@ -2,7 +2,7 @@
 package enum HelperRequest: Codable, Sendable {
     /// An action on one article. `text` identifies a text of its conflict.
     package enum Action: Codable, Sendable {
-        case open, versions, proposeMerge, compare
+        case open, versions, describeDeletion, deleteVersions, proposeMerge, compare
         case diff(revision: String)
         case restore(revision: String)
         case merge(text: String, revision: String)

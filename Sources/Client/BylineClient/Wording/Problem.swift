@@ -3,7 +3,7 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
     package enum Code: String, CaseIterable, Sendable {
         case notInFolder, notWatched, folderUnavailable, fileMissing, inUseOnShare
         case outsideFolders, conflictOutsideFolder, notOpenable, cannotOpen
-        case noVersion, severalVersions, nothingToCompare
+        case noVersion, severalVersions, nothingToCompare, neededByConflict
         case noConflict, noSuchText, textElsewhere, unsavedWindow, fileChanged
         case modeNeeded, nameNeeded, hasOtherName, replacesFolder, noPython, otherVersion
         // For these, the detail is the whole message.
@@ -62,6 +62,8 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
         case .severalVersions:
             words.t("More than one version of {article} begins with \"{detail}\".", values)
         case .nothingToCompare: words.t("{article} has no conflict and no other kept version.")
+        case .neededByConflict:
+            words.t("An open conflict needs a version of {article}, so none was deleted.")
         case .noConflict: words.t("{article} has no open conflict.")
         case .noSuchText: words.t("\"{detail}\" is no text of the conflict of {article}.", values)
         case .textElsewhere where words.isForTerminal:
@@ -89,6 +91,7 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
         case .inUseOnShare: words.t("Try again later.")
         case .notOpenable: words.t("Open it in your file manager.")
         case .textElsewhere: words.t("Wait until it has been synced, or ask its author for a copy.")
+        case .neededByConflict: words.t("Resolve the conflict first.")
         case .unsavedWindow: words.t("Save and close it first.")
         case .fileChanged, .noSuchText, .replacesFolder: words.t("Begin again.")
         case .modeNeeded: words.t("Choose how the folder is shared.")
@@ -107,6 +110,7 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
         case .folderUnavailable, .fileMissing: "`byline restore` can still write its versions"
         case .noVersion, .severalVersions: "`byline versions` lists them"
         case .nothingToCompare: "name a file to compare it with"
+        case .neededByConflict: "resolve it first; `byline conflicts` lists it"
         case .noConflict: "`byline conflicts` lists those that have"
         case .noSuchText: "`byline conflicts` lists them"
         case .replacesFolder: "allow that with --replace"

@@ -14,18 +14,35 @@ struct VersionsCommand: AsyncParsableCommand {
             beside the document. This also works for a file that has been deleted, and while its \
             server is away. On SMB, only the versions that can be read safely are kept.
 
+            --delete also deletes the same texts under other names, and cannot be undone. It never \
+            changes the file, or a colleague's versions.
+
             EXAMPLES
               byline versions budget.odt
               byline versions Articles/budget.odt --json
+              byline versions sources.md --delete
             """)
 
     @OptionGroup var file: FileArgument
+
+    @Flag(name: .long, help: "Delete all of them from this machine.")
+    var delete = false
+
+    @OptionGroup var consent: ConsentOption
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
         let kept = try KeptVersions(of: file.file, in: daemon.home.location())
         let versions = kept.all
         if versions.isEmpty { await hints.print() }
+        if delete, !versions.isEmpty {
+            let words = Wording(terminalAbout: kept.article, now: Clock.now())
+            if !consent.yes { try await consent.confirm(kept.describeDeletion(words)) }
+            try kept.delete()
+            if !daemon.json {
+                return try Output.lines(["Deleted the versions of \(kept.article)."])
+            }
+        }
         if daemon.json { return try Output.json(versions) }
         guard !versions.isEmpty else {
             return try Output.lines(["This machine has kept no version of \(kept.article)."])

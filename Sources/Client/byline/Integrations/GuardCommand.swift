@@ -13,7 +13,8 @@ struct GuardCommand: AsyncParsableCommand {
             Run this from a coding agent's pre-edit hook, or before a script writes a file. It \
             exits with 0 if the agent may edit the file, or if the file is in no Byline folder. \
             Otherwise it exits with 2, and prints the reason to standard error. The claim lasts \
-            for a limited time, and each call renews it.
+            for a limited time, and each call renews it. As a SessionEnd hook, it releases the \
+            conversation's claims, and exits with 0.
 
             EXAMPLES
               byline guard story.md --agent linter && lint --fix story.md
@@ -73,6 +74,15 @@ struct GuardCommand: AsyncParsableCommand {
 
     private func claim() async throws -> String? {
         let hook = stdin ? try HookInput(json: readStandardInput()) : nil
+        let makeGuard = { (client: DaemonClient) in
+            try FileGuard(
+                client: client, home: home.location(), agent: AgentOption.name(agent), hook: hook)
+        }
+        if hook?.endsConversation == true {
+            // Without a daemon, there is no claim to release.
+            try? await home.ask { try await makeGuard($0).releaseAll() }
+            return nil
+        }
         try hook?.refuseSearch(in: try? home.location())
         let files: [FolderFile]
         do {
@@ -87,12 +97,7 @@ struct GuardCommand: AsyncParsableCommand {
             await hints.print()
             return nil
         }
-        return try await home.ask { client in
-            try await FileGuard(
-                client: client, home: home.location(), agent: AgentOption.name(agent), hook: hook
-            )
-            .claim(files, for: lease.duration)
-        }
+        return try await home.ask { try await makeGuard($0).claim(files, for: lease.duration) }
     }
 
     private func readStandardInput() throws -> Data {

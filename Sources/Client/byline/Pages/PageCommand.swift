@@ -83,6 +83,11 @@ struct PageCommand: AsyncParsableCommand {
         switch action {
         case .open: try await WatchedDocument(article, in: home).open()
         case .versions: return try KeptVersions(of: file, in: home).all
+        case .describeDeletion:
+            let versions = try KeptVersions(of: file, in: home)
+            let words = Wording(about: article)
+            return try await ["editorText": versions.describeDeletion(words)]
+        case .deleteVersions: try KeptVersions(of: file, in: home).delete()
         case .restore(let revision): return try KeptVersions(of: file, in: home).restore(revision)
         case .diff(let revision):
             return try await TextPair(file, other: revision, in: home).differences()

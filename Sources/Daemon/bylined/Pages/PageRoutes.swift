@@ -19,6 +19,8 @@ struct PageRoutes {
                 return EmptyResult()
             },
             document(.get, "versions") { _ in .versions },
+            document(.get, "deletion") { _ in .describeDeletion },
+            document(.post, "deletion") { _ in .deleteVersions },
             document(.post, "diff") { try .diff(revision: $0.version()) },
             document(.post, "restore") { try .restore(revision: $0.version()) },
             document(.get, "merge") { _ in .proposeMerge },
@@ -60,10 +62,10 @@ struct PageRoutes {
             let action = try action(call.decode(Body.self))
             var helper = Helper(home: home)
             switch action {
-            case .diff, .proposeMerge, .merge:
+            case .describeDeletion, .diff, .proposeMerge, .merge:
                 // Their reports have words, which a program gets in English.
                 helper.language = .accepted(by: call.request.field("accept-language") ?? "")
-            case .open, .versions, .restore, .compare, .resolve: break
+            case .open, .versions, .deleteVersions, .restore, .compare, .resolve: break
             }
             return try await helper.ask(.document(article: call.article, action)) as JSONValue
         }

@@ -16,30 +16,58 @@ extension FolderFile {
         return Self.encryptedBeginnings.contains { head.starts(with: $0.utf8) }
     }
 
-    /// Whether git keeps it on this machine, so that colleagues must not learn its name. Ask only
-    /// in a copy. If git fails, the answer is false.
-    package var isIgnoredByGit: Bool {
-        guard let git = Git.carrying(path) else { return false }
+    /// Whether its only sync tool leaves it out, so that colleagues must not learn its name. Ask
+    /// only in a copy. If git fails, the answer is false.
+    package var isLeftOut: Bool {
+        guard let git = Git.carrying(path) else {
+            return folder.listFilesIgnoredBySyncthing(in: Path.split(path).directory)(relativePath)
+        }
         return git.run(["check-ignore", "--quiet", "--", path]) != nil && folder.hasTrackedFile
     }
 }
 
 extension Folder {
+    /// Returns ``FolderFile/isLeftOut`` as a test of many relative paths. It knows the files that
+    /// exist now.
+    package func listLeftOutFiles() -> (String) -> Bool {
+        guard SyncTool.carrying(root).map(\.kind) == [.git] else {
+            return listFilesIgnoredBySyncthing(in: root)
+        }
+        var ignored: Set<String> = []
+        var visited: Set<String> = []
+        lazy var isCarried = hasTrackedFile
+        return { path in
+            let ancestors = Path.ancestors(from: path)
+            // A submodule has rules of its own.
+            for directory in ancestors.dropFirst() where visited.insert(directory).inserted {
+                guard directory.isEmpty || !Files.isMissing(absolute(directory) + "/.git") else {
+                    continue
+                }
+                ignored.formUnion(filesIgnoredByGit(in: directory))
+            }
+            return ancestors.contains(where: ignored.contains) && isCarried
+        }
+    }
+
     /// A folder without one is not carried by git, as under a repository of dotfiles that ignores
     /// everything else.
     fileprivate var hasTrackedFile: Bool {
         Git(directory: root).run(["ls-files", "--", ".", ":!\(Self.nameFile)"])?.isEmpty == false
     }
 
-    /// Returns a test of whether git ignores a relative path, for a copy that git alone carries. It
-    /// knows the files that exist now.
-    package func listFilesIgnoredByGit() -> (String) -> Bool {
+    private func filesIgnoredByGit(in directory: String) -> [String] {
         let command = [
             "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory",
         ]
-        let paths = Git(directory: root).run(command, separator: 0, bytes: .max) ?? []
-        let ignored = Set(paths.map { $0.between("", "/") ?? $0 })
-        guard !ignored.isEmpty, hasTrackedFile else { return { _ in false } }
-        return { Path.ancestors(from: $0).contains(where: ignored.contains) }
+        let paths = Git(directory: absolute(directory)).run(command, separator: 0, bytes: .max)
+        return (paths ?? []).map { Path.join(directory, $0.between("", "/") ?? $0) }
+    }
+
+    /// Ignores nothing unless Syncthing alone carries a directory, and the folder's root.
+    fileprivate func listFilesIgnoredBySyncthing(in directory: String) -> (String) -> Bool {
+        let tools = SyncTool.carrying(directory)
+        guard tools.map(\.kind) == [.syncthing] else { return { _ in false } }
+        let isIgnored = tools[0].listFilesIgnoredBySyncthing()
+        return isIgnored(root) ? { _ in false } : { isIgnored(absolute($0)) }
     }
 }

@@ -11,6 +11,7 @@ package final class DocumentRunner {
     package struct Services {
         private static let start = ContinuousClock.now
 
+        let home: HomeLocation
         package let client: DaemonClient
         package let notes: DocumentNotes
         package let conflicts: ConflictStore
@@ -24,6 +25,7 @@ package final class DocumentRunner {
         package var wording: (String) -> Wording = { Wording(about: $0) }
 
         package init(home: HomeLocation, client: DaemonClient, versions: VersionStore?) {
+            self.home = home
             self.client = client
             notes = DocumentNotes(in: home.state)
             self.versions = versions
@@ -59,6 +61,8 @@ package final class DocumentRunner {
     private var mailbox = Mailbox()
     private var queue: [Effect] = []
     private var wasIdle = false
+    /// The last text that was to be kept for each reason.
+    private var lastKept: [VersionReason: KeptText] = [:]
     private var gitAnswer: (metadata: FileMetadata, isCheckedOut: Bool)?
     private var revertAnswer: (metadata: FileMetadata, isRevert: Bool)?
 
@@ -74,7 +78,7 @@ package final class DocumentRunner {
         var observations = [observation]
         while !observations.isEmpty {
             observations += document.reduce(observations.removeFirst(), at: services.now)
-                .compactMap(perform)
+                .compactMap { perform(withoutFalsePromise($0)) }
         }
     }
 
@@ -96,6 +100,16 @@ package final class DocumentRunner {
     }
 
     // MARK: This machine
+
+    /// Looks for the version before an alert says that a text is kept.
+    private func withoutFalsePromise(_ effect: Effect) -> Effect {
+        if case .keep(let text, let reason) = effect { lastKept[reason] = text }
+        guard case .alert(let alert) = effect, let reason = alert.reasonOfKeptText,
+            case .content(let content) = lastKept[reason],
+            services.versions?.has(content.revision, of: document.article) != true
+        else { return effect }
+        return .alert(alert.withoutKeptText)
+    }
 
     private func perform(_ effect: Effect) -> Observation? {
         let article = document.article
@@ -165,7 +179,15 @@ package final class DocumentRunner {
         return gitAnswer?.isCheckedOut == true ? metadata : nil
     }
 
-    private var isCheckedOut: Bool { Git.carrying(file.path)?.hasWritten(file.path) == true }
+    /// Git runs a repository's filters for this answer. Only a folder that she has added is trusted
+    /// with that, and not an archive that she has unpacked.
+    var isCheckedOut: Bool {
+        guard let git = Git.carrying(file.path) else { return false }
+        let added = (try? FolderSettings.load(from: services.home))?.folders ?? []
+        guard added.contains(where: { $0.path == file.folder.root }) || !git.mayHaveOwnFilters
+        else { return false }
+        return git.hasWritten(file.path)
+    }
 
     /// The file's metadata, if git has checked it out over a save that is in no commit.
     func revert(of save: Revision) -> FileMetadata? {

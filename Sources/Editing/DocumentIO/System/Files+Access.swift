@@ -3,10 +3,6 @@ internal import Documents
 internal import Glibc
 
 extension Files {
-    private static let accessList = "system.posix_acl_access"
-    /// `XATTR_SIZE_MAX`.
-    private static let attributeBytes = 65_536
-
     /// Gives a new file the group, the ACL and the permissions of an original, so that no more
     /// users can read it. Returns false, with `errno` set, if that fails.
     ///
@@ -21,17 +17,31 @@ extension Files {
         _ = fchown(file, .max, old.st_gid)
         var mode = adjust(old.st_mode & 0o777)
         // Another group gets only what everybody has.
-        if fstat(file, &new) != 0 || new.st_gid != old.st_gid { mode &= 0o707 | mode << 3 & 0o070 }
-        var list = [UInt8](repeating: 0, count: attributeBytes)
-        let count = getxattr(original, accessList, &list, list.count)
-        if count > 0 {
-            guard fsetxattr(file, accessList, list, count, 0) == 0 else { return false }
+        let hasOtherGroup = fstat(file, &new) != 0 || new.st_gid != old.st_gid
+        if var list = AccessList(.access, of: original) {
+            // With an ACL, the mode's group bits are its mask, which named colleagues need.
+            if hasOtherGroup { list.restrictOwningGroup() }
+            guard list.apply(to: file) else { return false }
         } else {
+            if hasOtherGroup { mode &= 0o707 | mode << 3 & 0o070 }
             // The directory's default ACL may have given it one.
-            fremovexattr(file, accessList)
+            fremovexattr(file, AccessList.Kind.access.rawValue)
         }
         // FAT and some shares have fixed permissions, and refuse this.
         fchmod(file, mode)
         return true
+    }
+
+    /// Whether a file has the group and the ACL entries that a new file in its directory gets.
+    static func hasUsualGroups(_ path: String) -> Bool {
+        let parent = Path.split(path).directory
+        var file = stat()
+        var directory = stat()
+        guard stat(path, &file) == 0, stat(parent, &directory) == 0,
+            file.st_gid == (directory.st_mode & S_ISGID == 0 ? getegid() : directory.st_gid)
+        else { return false }
+        let usual = AccessList(.inherited, of: parent)?.groupClass ?? []
+        // A default ACL that names nobody gives a new file none.
+        return AccessList(.access, of: path).map { $0.groupClass == usual } ?? (usual.count <= 1)
     }
 }

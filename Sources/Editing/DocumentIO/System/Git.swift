@@ -6,6 +6,14 @@ internal import SystemCalls
 ///
 /// The model of a document needs its answers synchronously, which swift-subprocess does not offer.
 struct Git {
+    /// Git without the programs that a repository's settings can name: a file monitor, hooks, a
+    /// check of signatures, and the fetch of a partial clone.
+    private static let program = [
+        "env", "GIT_ALLOW_PROTOCOL=", "git", "-c", "core.fsmonitor=", "-c",
+        "core.hooksPath=/dev/null",
+        "-c", "log.showSignature=false",
+    ]
+
     let directory: String
 
     /// Git for a file's directory; nil unless git is the only tool that syncs the file.
@@ -14,6 +22,14 @@ struct Git {
         let existing =
             Path.ancestors(from: directory).first { FileMetadata($0) != nil } ?? directory
         return SyncTool.carrying(existing).map(\.kind) == [.git] ? Git(directory: existing) : nil
+    }
+
+    /// Whether the repository's own settings may name a program that reads its files. No option
+    /// turns such a filter off.
+    var mayHaveOwnFilters: Bool {
+        run(["config", "--list", "--show-scope", "--name-only"], bytes: .max)?.contains {
+            $0.starts(with: /(local|worktree)\t(filter|lfs\.extension)\./)
+        } ?? true
     }
 
     /// Whether git has written the file as it is, in a checkout or in a merge.
@@ -81,7 +97,8 @@ struct Git {
         let null = open("/dev/null", O_WRONLY | O_CLOEXEC)
         defer { close(null) }
         return try? spawn(
-            ["git", "-C", directory] + command, [output: STDOUT_FILENO, null: STDERR_FILENO])
+            Self.program + ["-C", directory] + command,
+            [output: STDOUT_FILENO, null: STDERR_FILENO])
     }
 
     private static func read(_ socket: Int32, bytes: Int, until end: ContinuousClock.Instant)

@@ -82,6 +82,29 @@ public struct SyncTool: Hashable, Sendable {
         }
     }
 
+    /// Returns a test of whether Syncthing ignores an absolute path. `**`, braces and `(?i)` match
+    /// less than in Syncthing.
+    func listFilesIgnoredBySyncthing() -> (String) -> Bool {
+        let patterns = syncthingPatterns.map { $0.hasSuffix("/") ? $0 + "*" : $0 }
+        func matches(_ path: String) -> Bool {
+            let names = Path.components(of: path)
+            let tails = names.indices.map { names[$0...].joined(separator: "/") } + ["/" + path]
+            return tails.contains { tail in
+                patterns.contains { fnmatch($0, tail, FNM_PATHNAME) == 0 }
+            }
+        }
+        var directories: [String: Bool] = [:]
+        return { [root] path in
+            guard let path = Path.relative(path, to: root) else { return false }
+            return matches(path)
+                || Path.ancestors(from: path).dropFirst().dropLast().contains { directory in
+                    let isIgnored = directories[directory] ?? matches(directory)
+                    directories[directory] = isIgnored
+                    return isIgnored
+                }
+        }
+    }
+
     /// Adds the rules for all markers to ``rulesFile``, and keeps what is there.
     public func writeRules() throws(FolderError) {
         try editRules { lines in
@@ -176,7 +199,7 @@ public struct SyncTool: Hashable, Sendable {
             .split(whereSeparator: \.isNewline).map { String($0).trimmed }
     }
 
-    /// Syncthing's ignore patterns that apply in every directory, up to the first `!` exception.
+    /// Syncthing's ignore patterns, up to the first `!` exception.
     private var syncthingPatterns: [String] {
         func rules(in file: String, depth: Int) -> [String] {
             (Self.lines(of: file) ?? []).flatMap { line -> [String] in

@@ -1,5 +1,5 @@
 public import BylineClient
-internal import Documents
+package import Documents
 internal import Glibc
 
 extension VersionStore {
@@ -18,29 +18,25 @@ extension VersionStore {
     /// Deletes what is too old or too much, except what an open conflict needs.
     ///
     /// The articles share the room. For example, Ada saves a layout of 45 MiB until the room is
-    /// full. Its own older versions then go, and the texts of other articles stay.
+    /// full. Its own older versions then go, and the texts of other articles stay. If last month's
+    /// photos fill the room, they go before today's saves.
     ///
     /// - Parameter inUse: the digests of captured content that may still be kept.
     package func prune(sparing inUse: Set<String>, at now: Timestamp = .now) {
         var room = Double(limits.totalMiB) * 1_048_576
         var kept = Set<String>()
         var expired = Set<String>()
-        let needed = Set(conflicts.all.flatMap(\.conflict.neededRevisions))
-        let all = Files.names(in: articles).flatMap {
-            Self.withShares(versions(in: Path.join(articles, $0)))
-        }
-        for (version, _) in all.sorted(by: { ($0.share, $1.version.at) < ($1.share, $0.version.at) }
-        ) {
+        let needed = neededRevisions
+        let all = versionsByArticle.flatMap { Self.candidates(among: $0, at: now) }
+        for candidate in all.sorted(by: { ($0.cost, $1.version.at) < ($1.cost, $0.version.at) }) {
+            let version = candidate.version
             let bytes = kept.contains(version.digest) ? 0 : Double(version.bytes)
-            let days = Double(now.milliseconds - version.at.milliseconds) / 86_400_000
-            let fits = bytes <= max(room, 0) && days <= Double(limits.days)
+            let fits = bytes <= max(room, 0) && candidate.days <= Double(limits.days)
             if fits || needed.contains(version.revision) {
                 room -= bytes
                 kept.insert(version.digest)
             } else {
-                unlink(version.path)
-                // This fails unless the version was its article's last.
-                rmdir(Path.split(version.path).directory)
+                version.delete()
                 expired.insert(version.digest)
             }
         }
@@ -57,16 +53,49 @@ extension VersionStore {
         if stat(object, &status) == 0, status.st_nlink == 1 { unlink(object) }
     }
 
-    /// Orders one article's versions by importance, and gives each the bytes that the article takes
-    /// with it and all before it. A text that may exist nowhere else counts only in part.
-    private static func withShares(_ versions: [Version]) -> [(version: Version, share: Int64)] {
-        let newest = versions.reversed()
+    /// Whether an open conflict needs one of an article's texts.
+    package func isNeeded(_ article: String) -> Bool {
+        !neededRevisions.isDisjoint(with: versions(of: article).map(\.revision))
+    }
+
+    /// Deletes an article's texts under every name, because a renamed file takes its versions
+    /// along.
+    ///
+    /// - Parameter present: a text whose copy stays, so that the watcher can keep it again.
+    package func deleteTexts(of article: String, sparingCopyOf present: FileContent?) {
+        let digests = Set(versions(of: article).map(\.digest))
+        for version in versionsByArticle.joined() where digests.contains(version.digest) {
+            version.delete()
+        }
+        for digest in digests where digest != present?.digest { unlink(Path.join(objects, digest)) }
+    }
+
+    private var neededRevisions: Set<String> {
+        Set(conflicts.all.flatMap(\.conflict.neededRevisions))
+    }
+
+    private struct Candidate {
+        let version: Version
+        /// The time since the next version was kept. For the last one, it is its own age.
+        let days: Double
+        /// The room goes to the versions with the lowest cost.
+        let cost: Double
+    }
+
+    /// Orders one article's versions by importance. A version's share is the bytes that the article
+    /// takes with it and all before it. Its cost is its share, which age multiplies unless the text
+    /// may exist nowhere else.
+    private static func candidates(among versions: [Version], at now: Timestamp) -> [Candidate] {
+        let ends = (versions.dropFirst() + versions.suffix(1)).map(\.at)
+        let newest = zip(versions, ends).reversed()
         var counted = Set<String>()
-        var share = Int64(0)
-        return (newest.filter(\.mayBeLastCopy) + newest.filter { !$0.mayBeLastCopy }).map {
-            let bytes = $0.mayBeLastCopy ? $0.bytes / FolderLimits.lastCopyWeight : $0.bytes
-            if counted.insert($0.digest).inserted { share += bytes }
-            return ($0, share)
+        var share = 0.0
+        return (newest.filter(\.0.mayBeLastCopy) + newest.filter { !$0.0.mayBeLastCopy }).map {
+            version, end in
+            if counted.insert(version.digest).inserted { share += Double(version.bytes) }
+            let days = end.days(until: now)
+            let cost = version.mayBeLastCopy ? share : share * (days + 1)
+            return Candidate(version: version, days: days, cost: cost)
         }
     }
 
@@ -79,4 +108,10 @@ extension VersionStore {
 
 extension VersionStore.Version {
     fileprivate var mayBeLastCopy: Bool { [.replaced, .conflicting, .unsaved].contains(reason) }
+
+    fileprivate func delete() {
+        unlink(path)
+        // This fails unless the version was its article's last.
+        rmdir(Path.split(path).directory)
+    }
 }

@@ -3,8 +3,11 @@ internal import Documents
 extension VersionStore {
     /// Writes a version beside a document, under a name that no file has.
     ///
+    /// - Parameter isInPlace: whether that is the path which the version's file has had.
     /// - Returns: the new file's path.
-    public func restore(_ version: Version, beside document: String) throws(FolderError) -> String {
+    public func restore(_ version: Version, beside document: String, isInPlace: Bool = true)
+        throws(FolderError) -> String
+    {
         let (parent, name) = Path.split(document)
         // The document's directory may have been deleted with it.
         let directory = Path.ancestors(from: parent).first { FileMetadata($0) != nil } ?? parent
@@ -21,11 +24,14 @@ extension VersionStore {
         let mount = Mount(of: document)
         let present = Listings(on: mount).metadata(of: document)
         // A text that was private stays so, although its file has gone or has become public.
-        let isPrivate = version.isPrivate && present?.isPrivate != true
+        let isPrivate = version.readers != .everybody && present?.isPrivate != true
+        let isForGroup = isPrivate && version.readers == .group && isInPlace && directory == parent
         // On SMB, reading the document's ACL would open it.
         let copiesAccess = present != nil && !isPrivate && mount.isSafeToRead
         let forOwner = { (mode: UInt32) in mode & 0o666 | 0o600 }
-        let mode = isPrivate || copiesAccess ? 0o600 : forOwner(present?.mode ?? 0o666)
+        let mode =
+            isForGroup
+            ? 0o660 : isPrivate || copiesAccess ? 0o600 : forOwner(present?.mode ?? 0o666)
         try Files.create(path, mode: mode) { file throws(FolderError) in
             if copiesAccess, !Files.copyAccess(of: document, to: file, adjust: forOwner) {
                 return false

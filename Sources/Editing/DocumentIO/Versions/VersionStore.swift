@@ -7,8 +7,8 @@ internal import Glibc
 ///
 /// `objects/HASH` holds each distinct content once. A version is a hard link to its object, named
 /// `articles/ARTICLE-KEY/TIME-REASON-HASH`, so there is no index that could be damaged. The name of
-/// a save that was made without a lock or a marker ends in `-free`. The copy of a file that
-/// some users could not read has the owner's execute bit.
+/// a save that was made without a lock or a marker ends in `-free`. A copy's execute bits record
+/// the ``Readers`` of its file.
 public struct VersionStore: Sendable {
     /// How much is kept.
     public struct Limits: Codable, Hashable, Sendable {
@@ -18,8 +18,18 @@ public struct VersionStore: Sendable {
         public var totalMiB = 1_024
         /// The size of the largest file that is copied, in MiB.
         public var fileMiB = 50
+        /// Nil in the settings of releases before 0.22.0, which also stored a default of ``days``.
+        private var areDaysChosen: Bool? = true
 
         public init() {}
+
+        /// Replaces the default of 14 days, which was stored whenever she changed another limit.
+        mutating func migrate() {
+            let usual = Limits()
+            let hasOtherChange = totalMiB != usual.totalMiB || fileMiB != usual.fileMiB
+            if areDaysChosen == nil, days == 14, hasOtherChange { days = usual.days }
+            areDaysChosen = true
+        }
     }
 
     public struct Version: Encodable, Hashable, Sendable {
@@ -40,16 +50,14 @@ public struct VersionStore: Sendable {
         package let path: String
         /// Whether it was saved while the article was free, by a program without a marker.
         package let isFree: Bool
-        /// Whether some users could not read a file with this text.
-        let isPrivate: Bool
+        /// The fewest readers that a file with this text has had.
+        let readers: Readers
 
         private enum CodingKeys: CodingKey { case revision, at, reason, bytes, author, own, merged }
     }
 
-    private static let privateMode: UInt32 = 0o500
-
     let objects: String
-    let articles: String
+    private let articles: String
     let conflicts: ConflictStore
     package var limits: Limits
 
@@ -92,13 +100,13 @@ public struct VersionStore: Sendable {
 
     /// Keeps text that a program has supplied.
     ///
-    /// - Parameter isPrivate: whether some users may not read its file.
-    public func keep(
-        text bytes: [UInt8], of article: String, because reason: VersionReason, isPrivate: Bool
+    /// - Parameter readers: those of its file.
+    package func keep(
+        text bytes: [UInt8], of article: String, because reason: VersionReason, readers: Readers
     ) throws(FolderError) {
         let digest = SHA256.hash(data: bytes).hexadecimal
         let last = versions(of: article).last
-        if let last, last.digest == digest, isPrivate { chmod(last.path, Self.privateMode) }
+        if let last, last.digest == digest { readers.restrict(copy: last.path) }
         guard last?.digest != digest || reason == .saved && last?.reason != .saved else { return }
         let directory = directory(of: article)
         try Files.makeDirectory(directory)
@@ -106,8 +114,9 @@ public struct VersionStore: Sendable {
         // Write the version directly. A file in `objects` could be pruned by the watcher's process
         // before it is linked.
         let path = Path.join(directory, "\(order)-\(reason)-\(digest)")
-        try Files.create(path, mode: isPrivate ? Self.privateMode : 0o400) { file in
-            bytes.withUnsafeBytes { Files.write($0, to: file) } && fsync(file) == 0
+        try Files.create(path, mode: 0o400) { file in
+            fchmod(file, readers.modeOfCopy) == 0
+                && bytes.withUnsafeBytes { Files.write($0, to: file) } && fsync(file) == 0
         }
     }
 
@@ -122,7 +131,7 @@ public struct VersionStore: Sendable {
                     "it is larger than \(limits.fileMiB) MiB",
                     command: "raise the limit with `byline folder add --keep-file-mib`")
             }
-            let isPrivate = FileMetadata(path)?.isPrivate ?? true
+            let metadata = FileMetadata(path)
             try Files.makeDirectory(objects)
             let temporary = Path.join(objects, "new-\(getpid())")
             unlink(temporary)
@@ -138,7 +147,7 @@ public struct VersionStore: Sendable {
             }
             // An object that was already there must now count as new to `prune`.
             utimes(object, nil)
-            if isPrivate { chmod(object, Self.privateMode) }
+            Readers(of: path, metadata).restrict(copy: object)
             return FileContent(digest: digest ?? "")
         } catch {
             if digest == nil { digest = try Self.hash(path, isIdle: isIdle, copyingTo: nil).digest }
@@ -148,14 +157,15 @@ public struct VersionStore: Sendable {
         }
     }
 
-    /// Makes captured content a version of an article. Opening a kept version adds nothing.
+    /// Makes captured content a version of an article. Opening a recent version adds nothing.
     package func keep(
         _ content: FileContent, of article: String, because reason: VersionReason,
         isFree: Bool = false, at time: Timestamp = .now
     ) throws(FolderError) {
         if let problem = content.problem { throw FolderError(problem) }
+        if reason == .opened, isRecent(content, of: article, at: time) { return }
         let last = versions(of: article).last
-        if last?.digest == content.digest, reason == .opened || reason == last?.reason { return }
+        if last?.digest == content.digest, reason == last?.reason { return }
         let object = Path.join(objects, content.digest)
         let directory = directory(of: article)
         try Files.makeDirectory(directory)
@@ -166,6 +176,19 @@ public struct VersionStore: Sendable {
         let file = open(path, O_RDONLY | O_CLOEXEC)
         fsync(file)
         close(file)
+    }
+
+    /// Whether content was an article's last version at some time in the past day.
+    package func isRecent(_ content: FileContent, of article: String, at now: Timestamp = .now)
+        -> Bool
+    {
+        let all = versions(of: article)
+        let today = all.count { $0.at.days(until: now) < 1 }
+        return all.suffix(today + 1).contains { $0.digest == content.digest }
+    }
+
+    package func has(_ revision: String, of article: String) -> Bool {
+        versions(of: article).contains { $0.revision == revision }
     }
 
     /// Deletes an autosave that the article's last version has made obsolete.
@@ -200,7 +223,12 @@ public struct VersionStore: Sendable {
         guard !versions.isEmpty, (try? Files.makeDirectory(directory(of: new))) != nil else {
             return
         }
+        let staysInDirectory = Path.split(old).directory == Path.split(new).directory
         for version in versions {
+            // Another directory may have another group.
+            if version.readers == .group, !staysInDirectory {
+                Readers.owner.restrict(copy: version.path)
+            }
             link(version.path, Path.join(directory(of: new), Path.split(version.path).name))
         }
     }
@@ -209,7 +237,12 @@ public struct VersionStore: Sendable {
         Path.join(articles, article.shortHash)
     }
 
-    func versions(in directory: String) -> [Version] {
+    /// The versions of each article, the oldest first.
+    var versionsByArticle: [[Version]] {
+        Files.names(in: articles).map { versions(in: Path.join(articles, $0)) }
+    }
+
+    private func versions(in directory: String) -> [Version] {
         Files.names(in: directory).compactMap { name -> Version? in
             let parts = name.split(separator: "-")
             let path = Path.join(directory, name)
@@ -221,7 +254,7 @@ public struct VersionStore: Sendable {
                 revision: String(parts[2].prefix(DocumentLimits.revisionDigits)),
                 at: Timestamp(milliseconds: time), reason: reason, bytes: metadata.size,
                 digest: String(parts[2]), path: path, isFree: parts.count == 4,
-                isPrivate: metadata.mode & S_IXUSR != 0)
+                readers: Readers(ofCopy: metadata))
         }.sorted { $0.at < $1.at }
     }
 
@@ -245,6 +278,12 @@ public struct VersionStore: Sendable {
         let digest = hasher.finalize().hexadecimal
         errno = failure
         return (digest, failure == 0)
+    }
+}
+
+extension Timestamp {
+    func days(until later: Timestamp) -> Double {
+        max(Double(later.milliseconds - milliseconds), 0) / 86_400_000
     }
 }
 

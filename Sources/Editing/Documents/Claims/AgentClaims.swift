@@ -56,7 +56,7 @@ package struct AgentClaims: Sendable {
         if holds(lock, through: .mcp) { return .share }
         guard let lock, lock.holder.isSelf, let other = lock.guardSession else { return .claim }
         let isParent = other == mainSession
-        let isSubAgent = lock.contextField("mainSession") == session
+        let isSubAgent = lock.mainSession == session
         return isParent || isSubAgent ? .replace(session: other) : .claim
     }
 
@@ -76,6 +76,8 @@ extension Lock {
     }
 
     package var guardSession: String? { contextField("session") }
+    /// For a sub-agent's claim, the guard's session of its main agent.
+    package var mainSession: String? { contextField("mainSession") }
 
     /// The first person in line who has asked for the article. An agent gives way to her.
     package var askingPerson: Holder? {

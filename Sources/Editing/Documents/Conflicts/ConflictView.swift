@@ -116,6 +116,9 @@ package struct ConflictView: Sendable {
         // The known ancestors can end before the base, at a revision that was saved twice.
         let between = text.ancestors.prefix { $0 != base }
         if (between + [text.key]).contains(where: conflict.undoneTexts.contains) { return true }
+        // The text's own author may have gone back to an earlier one, unless she has redone it.
+        let last = saves.last { [$0.revision, $0.base].contains(text.key) }
+        if let last, text.ancestors.contains(last.revision) { return true }
         guard text.ancestors.contains(base) else { return false }
         return saves.contains { between.contains($0.revision) && TextAuthor($0.by) == other.author }
     }

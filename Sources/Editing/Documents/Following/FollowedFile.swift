@@ -9,10 +9,12 @@ struct FollowedText: Sendable {
     var phrases: Phrases?
 
     /// Whether the next save makes this one's version needless. Texts whose words cannot be
-    /// compared give way only if they are large.
-    func givesWay(to next: Phrases?) -> Bool {
-        if let phrases, let next { return phrases.isContinued(by: next) }
-        return next == nil && size > DocumentLimits.comparedBytes
+    /// compared give way only if they are large, and both are hers.
+    func givesWay(to next: Phrases?, knowsWriter: Bool) -> Bool {
+        let limit =
+            knowsWriter ? DocumentLimits.lostPhrases : DocumentLimits.lostPhrasesOfUnknownWriter
+        if let phrases, let next { return phrases.countLost(in: next) < limit }
+        return knowsWriter && next == nil && size > DocumentLimits.comparedBytes
     }
 }
 
@@ -177,10 +179,12 @@ struct FollowedFile: Sendable {
     }
 
     /// Records this editor's save, and returns the revision of an autosave that it makes obsolete.
-    mutating func save(_ new: MarkerlessSaves.Reading, at now: ClockReading) -> String? {
+    mutating func save(_ new: MarkerlessSaves.Reading, knowsWriter: Bool, at now: ClockReading)
+        -> String?
+    {
         let revision = new.content.revision
         let earlier = run
-        let givesWay = current?.givesWay(to: new.phrases) ?? false
+        let givesWay = current?.givesWay(to: new.phrases, knowsWriter: knowsWriter) ?? false
         markWritten(by: .save)
         see(new, at: now)
         lastUse = now.monotonic

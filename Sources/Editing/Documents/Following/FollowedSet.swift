@@ -35,12 +35,15 @@ struct FollowedSet: Sendable {
     }
 
     /// Follows a document that was saved, and returns the revision of an obsolete autosave.
-    mutating func followSave(_ new: MarkerlessSaves.Reading, of path: String, at now: ClockReading)
+    mutating func followSave(
+        _ new: MarkerlessSaves.Reading, of path: String, knowsWriter: Bool, at now: ClockReading
+    )
         -> String?
     {
         defer { limitPhrases() }
         newlyRead[path] = nil
-        return files[path, default: FollowedFile(at: now.monotonic)].save(new, at: now)
+        return files[path, default: FollowedFile(at: now.monotonic)].save(
+            new, knowsWriter: knowsWriter, at: now)
     }
 
     /// Returns whether to copy a document's new text, and takes the room for that. A large one is

@@ -32,7 +32,8 @@ struct LocalWrite: Sendable {
     private(set) var replaced: ArrivedText?
     /// The file's metadata after the last event; nil until it has been looked up.
     var metadata: FileMetadata?
-    var isInBulkChange = false
+    /// How many writes of its kind have begun together with it, itself included.
+    var batch = 1
     /// Whether a lock or a marker explains it, so that the document's watcher judges it.
     var isExplained = false
     /// Whether the editor holds the document by hand, so that the document's watcher keeps it.
@@ -45,7 +46,7 @@ struct LocalWrite: Sendable {
     }
 
     var changesText: Bool { kind != .none }
-    var isIgnored: Bool { isInBulkChange || isExplained }
+    var isIgnored: Bool { batch > DocumentLimits.bulkChange || isExplained }
 
     /// - Parameter file: the document, if it is followed.
     mutating func add(_ event: FileEvent, of file: FollowedFile?, at now: Duration) {

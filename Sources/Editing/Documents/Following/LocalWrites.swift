@@ -37,11 +37,11 @@ struct LocalWrites: Sendable {
         writes = writes.filter { $0.value.metadata != nil && !$0.value.isOpen }
     }
 
-    /// Marks the writes that have just begun together with too many others of their kind.
+    /// Tells each write that has just begun how many of its kind have begun with it.
     ///
     /// For example, Ada saves an article while photos are being copied in, and three logs have been
-    /// growing for a minute. Neither makes her save part of a bulk change.
-    mutating func markBulkChanges(at now: Duration) {
+    /// growing for a minute. Neither makes her save part of a batch.
+    mutating func countBatches(at now: Duration) {
         let recent = sorted.filter { _, write in
             write.changesText && now - write.began < DocumentLimits.quietSave
         }
@@ -52,8 +52,8 @@ struct LocalWrites: Sendable {
             documents.filter { $0.value.kind == .newFile },
             exports.filter { $0.value.kind != .newFile },
         ]
-        for group in groups where group.count > DocumentLimits.bulkChange {
-            for write in group { writes[write.key]?.isInBulkChange = true }
+        for group in groups {
+            for (path, write) in group { writes[path]?.batch = max(write.batch, group.count) }
         }
     }
 }

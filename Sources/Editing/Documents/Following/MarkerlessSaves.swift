@@ -87,7 +87,7 @@ package struct MarkerlessSaves: Sendable {
         /// without words is not copied, and the answer is nil.
         case capture(String, prefix: Int64?, needsWords: Bool)
         /// Keeps a text as a version, and deletes the autosave with the revision `replacing`. Only
-        /// a text that the editor has saved may repeat the last version.
+        /// a text that the editor has saved may repeat a recent version.
         case keep(String, FileContent, VersionReason, replacing: String?)
         case alert(String, Alert)
         /// Marks this revision as undone, and tells the colleagues' watchers that it was replaced.
@@ -228,7 +228,7 @@ package struct MarkerlessSaves: Sendable {
             confirmBase(of: path)
         }
         files.evict(at: time)
-        writes.markBulkChanges(at: time)
+        writes.countBatches(at: time)
         for (path, write) in writes.sorted {
             if write.isIgnored {
                 if write.isOver(at: time) { ignore(write, of: path) }
@@ -293,8 +293,9 @@ package struct MarkerlessSaves: Sendable {
             ignore(write, of: path)
             return due.remove(path) == nil ? [] : [.look(path)]
         }
-        // People replace an export without opening it.
-        let isComparedByReads = write.replaced?.isUnread ?? false && !FileName.isExport(path)
+        // People replace an export without opening it, as a script does its pages.
+        let mayBeGenerated = FileName.isExport(path) || write.batch > DocumentLimits.generatedFiles
+        let isComparedByReads = write.replaced?.isUnread ?? false && !mayBeGenerated
         let prefix = isComparedByReads ? write.replaced?.text.size : nil
         if !status.seesReads { writes[path]?.forgetReplacedText() }
         return [.capture(path, prefix: prefix, needsWords: write.kind == .newFile)]
@@ -315,11 +316,9 @@ package struct MarkerlessSaves: Sendable {
             files[path] = nil
             return []
         }
-        let obsolete = files.followSave(reading, of: path, at: now)
-        let keep: Effect =
-            knowsWriter
-            ? .keep(path, reading.content, .saved, replacing: obsolete)
-            : .keep(path, reading.content, .written, replacing: nil)
+        let obsolete = files.followSave(reading, of: path, knowsWriter: knowsWriter, at: now)
+        let keep = Effect.keep(
+            path, reading.content, knowsWriter ? .saved : .written, replacing: obsolete)
         let keeping = write.isUnderClaim ? [] : [keep]
         guard let replaced = write.replaced, isOverwrite(reading, of: replaced, prefix: prefix)
         else {

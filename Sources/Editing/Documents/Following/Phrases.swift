@@ -52,10 +52,8 @@ package struct Phrases: Hashable, Sendable {
         return returned > kept || wasExtended
     }
 
-    /// Whether a later text lacks no more of this one than small corrections explain.
-    func isContinued(by next: Phrases) -> Bool {
-        Self.subtract(next.hashes, from: hashes).count < DocumentLimits.lostPhrases
-    }
+    /// How many of these a later text lacks.
+    func countLost(in next: Phrases) -> Int { Self.subtract(next.hashes, from: hashes).count }
 
     private static func subtract(_ others: [UInt64], from hashes: [UInt64]) -> [UInt64] {
         var index = 0

@@ -79,6 +79,27 @@ package enum Alert: Hashable, Sendable {
         }
     }
 
+    /// The reason of the last kept text, if the alert says that Byline has it.
+    package var reasonOfKeptText: VersionReason? {
+        switch self {
+        case .changed(_, _, _, isKept: true): .replaced
+        case .savedWithoutLock(_, _, isKept: true): .saved
+        default: nil
+        }
+    }
+
+    /// The alert for a text that could not be kept after all, as on a full disk.
+    package var withoutKeptText: Alert {
+        switch self {
+        case .changed(let message, let holder, let source, _):
+            .changed(message, holder: holder, source, isKept: false)
+        case .savedWithoutLock(let holder, let isHolderTold, _):
+            .savedWithoutLock(holder: holder, isHolderTold: isHolderTold, isKept: false)
+        case .savedOverChanges(let arrived, _): .savedOverChanges(arrived: arrived, kept: nil)
+        default: self
+        }
+    }
+
     /// Whether a text was overwritten, displaced or deleted.
     var reportsLostText: Bool {
         switch self {

@@ -79,7 +79,7 @@ package struct ConflictEdit {
         }
         try? versions.keep(
             text: text, of: file.article, because: .saved,
-            isPrivate: file.metadata?.isPrivate ?? true)
+            readers: Readers(of: file.path, file.metadata))
         let remaining = try await conflict.end(rival, resolution, isShared: true, in: words)
         let done = words.t(
             "{article} has the merged text, and both earlier texts are kept as versions.",

@@ -8,6 +8,8 @@ internal import FoundationEssentials
 package struct KeptVersions {
     package struct RestoredCopy: Encodable, Sendable {
         package let path, revision: String
+        /// Whether only the editor can read it.
+        package let `private`: Bool
     }
 
     package let article: String
@@ -67,8 +69,42 @@ package struct KeptVersions {
         let version = try version(prefix)
         let directory = ProcessInfo.processInfo.environment["HOME"] ?? home.state
         let name = Path.split(givenPath ?? article).name
-        let path = try store.restore(version, beside: documentPath ?? "\(directory)/\(name)")
-        return RestoredCopy(path: path, revision: version.revision)
+        let document = documentPath
+        let path = try store.restore(
+            version, beside: document ?? "\(directory)/\(name)", isInPlace: document != nil)
+        let isPrivate = FileMetadata(path).map { $0.mode & 0o044 == 0 } ?? false
+        return RestoredCopy(path: path, revision: version.revision, private: isPrivate)
+    }
+
+    /// Returns what the editor must confirm before ``delete()``.
+    package func describeDeletion(_ words: Wording) async throws -> String {
+        try refuseIfNeeded()
+        let unread = try? await DaemonClient(socketPath: home.socket).folders().unseenAlerts
+        let alert = unread?.last { $0.name == .fileChanged && $0.article == article }
+        return words.join([
+            words.t(
+                "This deletes the versions of {article} on this machine for good, also where "
+                    + "another name has the same text."),
+            alert.map {
+                let text = words.isForTerminal ? $0.text : $0.editorText ?? $0.text
+                return words.t("An unread alert relies on them: {message}", ["message": text])
+            },
+        ])
+    }
+
+    /// Deletes them, and their texts under every other name.
+    package func delete() throws {
+        try refuseIfNeeded()
+        let isWatched = SingleInstanceLock.isTaken(home: home)
+        let present = isWatched ? documentPath : nil
+        store.deleteTexts(
+            of: article,
+            sparingCopyOf: present.flatMap { VersionStore.content(of: $0, isIdle: false) })
+        VersionStore.pruneUnlessWatched(at: home)
+    }
+
+    private func refuseIfNeeded() throws(Problem) {
+        if store.isNeeded(article) { throw Problem(.neededByConflict, article) }
     }
 
     /// The version with a prefix, or else the last one that differs from a file.

@@ -33,7 +33,7 @@ package struct WatchedDocument {
     /// Refuses an action that a page may not perform on this document now.
     package func check(_ action: HelperRequest.Action) async throws {
         switch action {
-        case .open, .versions, .restore: break
+        case .open, .versions, .describeDeletion, .deleteVersions, .restore: break
         case .proposeMerge, .merge, .compare, .resolve: try await checkConflictFiles()
         case .diff:
             try await checkConflictFiles()

@@ -105,7 +105,7 @@ public final class FolderWatcher {
     }
 
     /// Runs the last passes until saves and closes are reported, and then removes the watcher's
-    /// markers.
+    /// markers, and its copies of texts that were only read.
     ///
     /// The passes are needed because the machine may be shutting down right after the editor has
     /// saved and quit.
@@ -117,6 +117,7 @@ public final class FolderWatcher {
             guard !isLast, files.contains(where: \.document.isSettling) else { break }
         } while (try? await Task.sleep(for: DocumentLimits.busyPause)) != nil
         for folder in folders.values { folder.removeOwnMarkers(isFinal: false) }
+        context.copies.forEach(context.versions.discard)
     }
 
     /// Whether a pass needs the event itself, and not only the state after it.

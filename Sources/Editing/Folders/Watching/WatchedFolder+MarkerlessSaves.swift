@@ -75,7 +75,14 @@ extension WatchedFolder {
             return .captured(path, reading, prefix: prefix)
         case .keep(let path, let content, let reason, let obsolete):
             keep(content, of: folder.article(of: path), because: reason, replacing: obsolete)
-        case .alert(let path, let alert): context.tell(alert, about: folder.article(of: path))
+        case .alert(let path, var alert):
+            let article = folder.article(of: path)
+            if case .savedOverChanges(_, let kept?) = alert,
+                !context.versions.has(kept, of: article)
+            {
+                alert = alert.withoutKeptText
+            }
+            context.tell(alert, about: article)
         case .announce(let path, let revision):
             context.announce(
                 ReplacedText(article: folder.article(of: path), revision: revision, at: .now))
@@ -134,10 +141,10 @@ extension WatchedFolder {
         replacing obsolete: String?
     ) {
         let isSave = reason == .saved
-        guard isSave || context.versions.versions(of: article).last?.digest != content.digest
-        else { return }
+        guard isSave || !context.versions.isRecent(content, of: article) else { return }
         do {
-            try context.versions.keep(content, of: article, because: reason, isFree: isSave)
+            try context.versions.keep(
+                content, of: article, because: reason, isFree: isSave || !followed.knowsWriter)
             if let obsolete { context.versions.dropAutosave(obsolete, of: article) }
             context.hasCopied = true
             if content.metadata?.size ?? 0 > FolderLimits.largeVersion {

@@ -39,7 +39,7 @@ final class WatchedFolder {
     private var lastSearch: [String: ContinuousClock.Instant] = [:]
     /// The programs that report their documents themselves, by the paths of their markers.
     private var reporters: [String: LocalProcess] = [:]
-    /// The markers of documents that git ignores, which are not claimed.
+    /// The markers of documents that the sync tool leaves out, which are not claimed.
     private var ignoredMarkers: Set<String> = []
     /// When the document of a marker without a program was last opened.
     private var lastOpening: [String: ContinuousClock.Instant] = [:]
@@ -68,7 +68,7 @@ final class WatchedFolder {
 
     /// Returns a test for the documents that the board and guests may list.
     func makeListingFilter() -> (String) -> Bool {
-        let isIgnored = isCarriedByGit ? folder.listFilesIgnoredByGit() : { _ in false }
+        let isIgnored = mode == .copy ? folder.listLeftOutFiles() : { _ in false }
         return { FileName.original(ofConflict: Path.split($0).name) == nil && !isIgnored($0) }
     }
 
@@ -220,7 +220,7 @@ final class WatchedFolder {
                 reporters[path] = probe.process
                 continue
             }
-            if isCarriedByGit, FolderFile(folder: folder, relativePath: document).isIgnoredByGit {
+            if mode == .copy, FolderFile(folder: folder, relativePath: document).isLeftOut {
                 ignoredMarkers.insert(path)
                 continue
             }

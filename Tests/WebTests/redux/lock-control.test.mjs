@@ -289,6 +289,17 @@ test("the holder's answer goes when she gets the article on the board, and a new
     assert.equal(page.control.view.text, "The article is yours now.");
   }));
 
+test("after she gives the article away, an unread loss of an earlier claim is not named as the cause", () =>
+  withTabs({}, async ({ cms, ada }) => {
+    const page = await open(ada);
+    const bridge = receiverOf(StoreBridge, "listen", page.byline.listen);
+    cms.newsroom.join("Linus").ask("budget");
+    await pass();
+    await press(page, "give");
+    bridge.deliver(actionOfEvent({ event: "lost", article: "budget", reason: "takenOver", by: { editor: "Linus" } }));
+    assert.match(page.control.view.text, /^You no longer have this article\./);
+  }));
+
 test("the manual's autosave reports its revision only to the element that sent it", () =>
   withTabs({ rule: mayStore }, async ({ cms, ada }) => {
     const manual = readFileSync(new URL("../../../Sources/Documentation/integrator/ReduxApps.md", import.meta.url), "utf8");

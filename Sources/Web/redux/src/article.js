@@ -57,6 +57,8 @@ const keepCopyAdvice = () => t("Keep a copy of your text, and reload the article
 export class Article {
   /** @type {string | null} */
   session = null;
+  /** Whether the editor ended her last claim herself. */
+  wasGivenUp = false;
   /**
    * Why this tab lost the article, until it gets it again or the app stops editing it.
    * @type {string | null}
@@ -70,8 +72,6 @@ export class Article {
    * @type {string | null}
    */
   #refusal = null;
-  /** Whether the editor ended her last claim herself. */
-  #wasGivenUp = false;
   /** Saves in progress, which keep the article open. */
   #saves = 0;
   /** Claims in a row that found the session closed, although the stream has kept it all the time. */
@@ -158,7 +158,7 @@ export class Article {
   }
 
   /** An app that reports no changes may have some. */
-  get #needsCopy() { return !this.#wasGivenUp || this.changes.state !== "unchanged"; }
+  get #needsCopy() { return !this.wasGivenUp || this.changes.state !== "unchanged"; }
 
   /** This tab's lock: from the store, or from the grant until the store has it. */
   get lock() {
@@ -317,7 +317,7 @@ export class Article {
     if (event === "moved" && goesOn === "here" && session === this.session) this.#claim.restoreContext();
     if (this.session && (isLost || isGivenUp)) {
       const lock = this.#context.lockOf(this.id);
-      this.#wasGivenUp = isGivenUp;
+      this.wasGivenUp = isGivenUp;
       const advice = `${text}; ${this.#needsCopy ? "keep a copy of your text, and " : ""}reload the article before you edit it`;
       this.#giveUp({ ...notDone("refused", advice), refusal: lock ? "heldByOther" : "superseded", lock }, isLost);
     }
@@ -415,7 +415,7 @@ export class Article {
       this.base.observeLock(answer.lock, this.memory.now);
       this.#claim.noteGrant(answer, given, interruptions);
       [this.loss, this.#misses] = [null, 0];
-      this.#wasGivenUp = false;
+      this.wasGivenUp = false;
       this.memory.keep(this.id, this.base, answer.lock);
       const { revision, isInDoubt } = this.base;
       const isLatest = latest && answer.lock.claim === this.#claimOfLatest;

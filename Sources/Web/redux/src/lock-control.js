@@ -85,8 +85,10 @@ export class LockControl {
   get view() {
     const hasNewerSave = this.#open?.base.hasNewerSave;
     const needsSubmission = this.#element.hasAttribute?.("fields") && this.#open?.changes.state === "unsaved";
+    // A new stream repeats an unread loss of an earlier claim.
+    const loss = this.#open?.wasGivenUp ? null : this.#loss;
     const view = lockView(this.#parts.store.state, this.article, {
-      step: this.#step, hasOwnText: this.#hasOwnText, loss: this.#loss, hasNewerSave, needsSubmission,
+      step: this.#step, hasOwnText: this.#hasOwnText, loss, hasNewerSave, needsSubmission,
       mayTypeOn: this.#mayTypeOn, mayWaiveLock: this.#mayWaiveLock, isConfirmationRefused: this.#isConfirmationRefused,
       savesWithoutLock: this.#step === null && this.#open?.permits.savesWithoutLock, mayKeepText: this.#mayKeepText,
       isConfirmingLoad: this.#isConfirmingLoad, wasTakenAnyway: this.#wasTakenAnyway,

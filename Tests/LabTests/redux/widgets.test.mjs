@@ -38,6 +38,8 @@ async function act(tab, steps) {
 }
 
 async function changesAreNoticed(tab) {
+  await tab.until("TinyMCE's toolbar is enabled after `load`",
+    () => !document.querySelector(".tox [aria-label='Bullet list'][aria-disabled=true]"));
   for (const steps of [
     [".CodeMirror", "Backspace"],
     [".CodeMirror", "Control+z"],

@@ -62,6 +62,16 @@ function removeMark(element, name) {
   if (element.getAttribute(name) === guardMark) element.removeAttribute(name);
 }
 
+/**
+ * TinyMCE disables its toolbar while the text is not editable, and looks again only when the cursor moves.
+ * @param {HTMLElement} host
+ */
+function enableToolbars(host) {
+  for (const editor of Reflect.get(globalThis, "tinymce")?.get?.() ?? []) {
+    if (host.contains(editor.getElement())) editor.nodeChanged();
+  }
+}
+
 /** One period in which a form is read-only. */
 class ReadOnlyPeriod {
   #host;
@@ -94,6 +104,8 @@ class ReadOnlyPeriod {
     for (const [name, elements] of Object.entries(this.#marked)) {
       for (const element of elements) removeMark(element, name);
     }
+    // An error in the page's handlers must not keep the form locked.
+    queueMicrotask(() => enableToolbars(this.#host));
   }
 
   #lock() {

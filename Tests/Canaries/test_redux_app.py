@@ -33,6 +33,8 @@ def build_app(folder):
 
 
 def open_budget(page):
+    # The list moves when the outage's label goes.
+    page.until("the page is connected", lambda: page.texts("[role=alert]") == [""])
     page.click("li button", "budget")
     return page
 
@@ -93,6 +95,9 @@ class ListAndForm(Canary):
         windows["Grace"].sees(EDITABLE, "It passed.")
         windows["Grace"].sees(DRAFT, "It was close.")
         windows["Ada"].sees("[role=status]", "Grace took this article over")
+        windows["Grace"].fill(EDITABLE, "It passed. Narrowly.")
+        press(page, "Discard the draft", "Save")
+        page.until("Ada's save is no longer news", lambda: page.texts("[role=status]") == [""])
         windows["Grace"].run("() => { document.documentElement.lang = 'de'; }")
         windows["Grace"].sees("li", "Sie bearbeiten")
         machines[1].stop_daemon()

@@ -31,6 +31,19 @@ scene("a draft returns onto the same revision, and a save ends it", async ({ cms
   assert.deepEqual(shown(await reopen(ada)), ["Later.", false, undefined]);
 });
 
+scene("a draft can be copied while the text cannot be loaded, and returns once it can", async ({ cms, ada }) => {
+  await typeAndCrash(ada, "Mine.");
+  const held = cms.hold();
+  const form = await reopen(ada);
+  assert.deepEqual(shown(form), [undefined, false, undefined]);
+  cms.resume();
+  held[0](new Error("no such article"));
+  await pass(300);
+  assert.deepEqual([shown(form), form.verbs], [[undefined, false, "Mine."], ["load", "discard"]]);
+  await form.press("load");
+  assert.deepEqual(shown(form), ["Mine.", true, undefined]);
+});
+
 scene("revert ends a draft, and so does typing the saved text again", async ({ ada }) => {
   for (const undo of [(form) => form.press("revert"), (form) => form.setText("First.")]) {
     await typeAndCrash(ada, "Mine.");

@@ -6,7 +6,7 @@
 import { randomID } from "./async.js";
 import { isObject, warnDeveloper } from "./details.js";
 
-/** @import { DraftRecord, DraftStore } from "./draft-store.js" */
+/** @import { DraftStore } from "./draft-store.js" */
 
 /** @typedef {{json: string, revision: string}} SavedText what the CMS has, as JSON because an app may change an object */
 
@@ -28,8 +28,8 @@ export class DraftText {
    */
   restoredAt;
   /**
-   * The newest first.
-   * @type {{key?: string, json: string, shown: {text: unknown, at: number}}[]}
+   * The newest first. A stored draft has its revision only until it has been compared with a loaded text.
+   * @type {{key?: string, json: string, revision?: string, shown: {text: unknown, at: number}}[]}
    */
   beside = [];
   #isChanged = false;
@@ -41,11 +41,6 @@ export class DraftText {
    * @type {string | undefined}
    */
   #key;
-  /**
-   * The stored drafts, until a text is loaded.
-   * @type {DraftRecord[]}
-   */
-  #found = [];
   /** @type {Promise<void> | undefined} */
   #search;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -78,7 +73,7 @@ export class DraftText {
     const owner = !this.#search && this.#owner;
     if (!owner) return this.#search;
     this.#search = this.#store.read(owner).then((records) => {
-      this.#found = records.filter(({ key }) => !key.startsWith(this.#id));
+      for (const record of records) if (!record.key.startsWith(this.#id)) this.#putBeside(record);
       if (this.saved) this.#restore();
       onFound();
     });
@@ -181,27 +176,27 @@ export class DraftText {
     this.generation += 1;
   }
 
-  /** @param {{key?: string, json: string, at: number}} draft */
-  #putBeside({ key, json, at }) {
-    this.beside.push({ key, json, shown: { text: JSON.parse(json), at } });
+  /** @param {{key?: string, json: string, revision?: string, at: number}} draft */
+  #putBeside({ key, json, revision, at }) {
+    this.beside.push({ key, json, revision, shown: { text: JSON.parse(json), at } });
     this.beside.sort((one, other) => other.shown.at - one.shown.at);
   }
 
-  /** Gives each stored draft its place, and ends those that the CMS has. */
+  /** Returns the newest stored draft that fits into the text, and ends those that the CMS has. */
   #restore() {
-    for (const record of this.#found.splice(0)) {
-      const fits = record.revision === this.saved?.revision && record.json !== this.saved.json;
-      if (fits && this.edits === 0 && !this.#isChanged) {
-        this.#replace(record.json);
-        this.#isChanged = true;
-        this.#key = record.key;
-        this.restoredAt = record.at;
-      } else {
-        this.#putBeside(record);
-      }
+    const { json, revision } = /** @type {SavedText} */ (this.saved);
+    const isUntouched = this.edits === 0 && !this.#isChanged;
+    const own = isUntouched && this.beside.find((draft) => draft.revision === revision && draft.json !== json);
+    if (own) {
+      this.#replace(own.json);
+      this.#isChanged = true;
+      this.#key = own.key;
+      this.restoredAt = own.shown.at;
     }
-    const isLoaded = (/** @type {{json: string}} */ { json }) => json === this.saved?.json;
-    for (const { key } of this.beside.filter(isLoaded)) this.#store.replace(key);
-    this.beside = this.beside.filter((draft) => !isLoaded(draft));
+    for (const draft of this.beside) {
+      draft.revision = undefined;
+      if (draft.json === json) this.#store.replace(draft.key);
+    }
+    this.beside = this.beside.filter((draft) => draft !== own && draft.json !== json);
   }
 }

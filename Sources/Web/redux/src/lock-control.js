@@ -188,6 +188,9 @@ export class LockControl {
     this.#parts.editor.setUnsaved(this.article, true);
   }
 
+  /** "Ada saved it" must not stand beside the result of her own save. */
+  noteSave() { this.#remark = this.#handoverNews = ""; }
+
   /** @param {boolean} isBlocked */
   noteSubmission(isBlocked) {
     this.#hasBlockedSave = isBlocked && this.wasEditable;

@@ -5,7 +5,6 @@ import { findEntity } from "./reducer.js";
 import { articleStatus, currentOutage } from "./status.js";
 
 /** @import { ArticleSnapshot, NewsroomState } from "../byline-redux.js" */
-/** @import { DraftText } from "./draft-text.js" */
 /** @import { LockView } from "./lock-view.js" */
 
 /** @typedef {{of: "load" | "save", text: string, offersLoad?: boolean}} Failure */
@@ -23,11 +22,11 @@ export function readingView(state, article, awaitsText) {
 
 /**
  * @param {Pick<LockView, "text" | "choices">} view
- * @param {DraftText} text
+ * @param {{restoredAt?: number, draft: ArticleSnapshot["draft"]}} text
  * @param {Failure | null} failure
  * @returns {Pick<ArticleSnapshot, "message" | "buttons">}
  */
-export function openingBar(view, { restoredAt, beside: [draft] }, failure) {
+export function openingBar(view, { restoredAt, draft }, failure) {
   const choices = new Map(view.choices);
   const sentences = [failure?.text, view.text];
   if (failure?.offersLoad) choices.set("load", t("Load the current text"));
@@ -39,7 +38,7 @@ export function openingBar(view, { restoredAt, beside: [draft] }, failure) {
   if (draft) {
     // Translators: {moment} is a date with its time, such as "5 Jan, 17:30".
     const news = t("Your unsaved text from {moment} is kept as a draft: copy what you want to keep.",
-      { moment: dateAndTime(draft.shown.at) });
+      { moment: dateAndTime(draft.at) });
     sentences.push(news);
     choices.set("discard", t("Discard the draft"));
   }

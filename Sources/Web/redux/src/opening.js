@@ -171,6 +171,7 @@ export class Opening {
     if (!isUnsaved) return { isDone: true, outcome: "unchanged", text: `${this.#article} has no unsaved changes` };
     if (this.#ended.signal.aborted) return notOpen(this.#article);
     this.#failure = null;
+    this.#control?.noteSave();
     const answer = await this.#parts.editor.save(this.#article, (permit) => this.#store(value, edits, { ...permit, isYield }));
     const error = /** @type {Error | undefined} */ (answer.error);
     if ("error" in answer) {
@@ -289,12 +290,14 @@ export class Opening {
     this.#acceptsText ||= mayType;
     if (this.#failure?.of === "save" && !isUnsaved) this.#failure = null;
     const failure = this.#control?.isBusy ? null : this.#failure;
-    const { message, buttons } = openingBar(this.#hides(view.isBrief) ? { ...view, text: "" } : view, text, failure);
+    // If the article has been deleted, no load succeeds, and she still needs her words.
+    const draft = (text.saved || failure) && text.beside[0]?.shown || null;
+    const bar = this.#hides(view.isBrief) ? { ...view, text: "" } : view;
+    const { message, buttons } = openingBar(bar, { restoredAt: text.restoredAt, draft }, failure);
     const next = {
       state: view.state, text: text.value, generation: text.generation, mayType, isUnsaved,
       isSaving: this.saving !== null && isUnsaved, message, buttons: keptIfEqual(last.buttons, buttons),
-      draft: text.beside[0]?.shown ?? null,
-      viewers: keptIfEqual(last.viewers, viewersOf(this.#parts.store.state, this.#article)),
+      draft, viewers: keptIfEqual(last.viewers, viewersOf(this.#parts.store.state, this.#article)),
     };
     const hasChanged = Object.entries(next).some(([name, value]) => !Object.is(value, Reflect.get(last, name)));
     if (hasChanged) this.snapshot = next;
@@ -306,9 +309,9 @@ export class Opening {
   /** @param {LockControl} control */
   #report(control) {
     const { editor } = this.#parts;
-    const { isUnsaved, saved } = this.text;
+    const { isUnsaved } = this.snapshot;
     control.wasEditable ||= this.snapshot.state === "editing";
-    if (saved) this.text.search(this.#update);
+    if (this.text.saved || this.#failure) this.text.search(this.#update);
     // The control's start after a load clears the mark.
     const mark = editor.find(this.#article)?.changes.state;
     if (mark !== (isUnsaved ? "unsaved" : "unchanged")) editor.setUnsaved(this.#article, isUnsaved);

@@ -1,4 +1,4 @@
-"""Editors use the example CMS and Byline's elements in Chromium."""
+"""Editors use Byline's elements in Chromium, in the example CMS with another form."""
 
 import json
 import shutil
@@ -8,10 +8,15 @@ import urllib.parse
 
 from canary import Canary, free_port, needs, needs_node, sees_listener
 from harness import ROOT, start
-from seats import BAR, write
+from seats import BAR, CMS, append
 
 REDUX = "/usr/share/nodejs/redux/dist/redux.js"
 POLICY = """<meta http-equiv="Content-Security-Policy" content="connect-src 'self'">"""
+
+
+def write(page, text):
+    page.sees("byline-lock[state=editing]")
+    append(page, text)
 
 
 @needs("/usr/bin/chromium", REDUX)
@@ -25,6 +30,9 @@ class ExampleCMS(Canary):
         """Serves a copy of the example that uses this machine's daemon, and returns that daemon's address."""
         daemon = machine.byline("status")["board"]["url"].rstrip("/")
         self.site = shutil.copytree(ROOT / "Sources/Web", machine.scratch / "web") / "example"
+        shutil.copy(CMS / "element-editor.js", self.site / "editor.js")
+        app = self.site / "app.js"
+        app.write_text(app.read_text().replace("accept:", "onYield: () => editor.save(), accept:"))
         server = ["node", self.site / "server.mjs", self.scratch, f"{port}={daemon}"]
         start([*machine.launcher(), *server], stdout=subprocess.DEVNULL)
         sees_listener(port)

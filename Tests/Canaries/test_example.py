@@ -10,7 +10,7 @@ import urllib.parse
 
 from canary import Canary, needs, needs_node
 from harness import PATIENCE_SECONDS, ROOT, start
-from seats import BAR, SERVER
+from seats import SERVER, write
 from test_demo import Demo
 
 REDUX = "/usr/share/nodejs/redux/dist/redux.js"
@@ -46,6 +46,7 @@ class InTheDemo(Canary):
         windows = Windows(page, links, lambda editor: page.sees("#people .self", editor))
         windows["Ada"].sees("#people", "Ada (you)GraceLinus")
         self.take_over(windows)
+        self.keep_a_draft(windows)
 
         windows["Grace"].click("#mayor .flag")
         windows["Ada"].sees("#mayor .flag", "Flagged by Grace")
@@ -67,33 +68,44 @@ class InTheDemo(Canary):
     def take_over(self, windows):
         """Does what the demo prints, without a click into the text."""
         windows["Ada"].click("#budget .edit")
-        windows["Ada"].sees("byline-lock[state=editing] textarea:focus")
+        windows["Ada"].sees("#page[data-state=editing] textarea:focus")
         windows["Ada"].paste(" It was close")
         grace = windows["Grace"]
         grace.sees("#budget [state]", "Ada is editing, with unsaved changes")
         grace.click("#budget .edit")
-        grace.sees(f"{BAR} .choices", "Ask", "Wait", "Take over")
+        grace.sees("#bar .choices", "Ask", "Wait", "Take over")
         self.ask(windows)
-        windows["Grace"].click(f"{BAR} [data-verb=take]")
+        windows["Grace"].click("#bar [data-verb=take]")
         deadline = time.monotonic() + YIELD_SECONDS
-        grace.click(f"{BAR} [data-verb=takeNow]")
-        grace.sees("byline-lock[state=editing]")
+        grace.click("#bar [data-verb=takeNow]")
+        grace.sees("#page[data-state=editing]")
         # Only a take-over that has waited out its deadline, as on a busy machine, may lack Ada's save.
-        if time.monotonic() < deadline or "Ada saved it." in grace.texts(f"{BAR} p"):
-            self.assertEqual(grace.texts(f"{BAR} p"), ["Ada saved it."])
+        if time.monotonic() < deadline or "Ada saved it." in grace.texts("#bar p"):
+            self.assertEqual(grace.texts("#bar p"), ["Ada saved it."])
             grace.sees("textarea", "a single vote. It was close")
-        windows["Ada"].sees("byline-lock[state=lost] textarea", "a single vote. It was close")
+        windows["Ada"].sees("#page[data-state=lost] textarea", "a single vote. It was close")
 
     def ask(self, windows):
-        """The request stays in Ada's card while she can see it there."""
-        windows["Grace"].click(f"{BAR} [data-verb=ask]")
+        windows["Grace"].click("#bar [data-verb=ask]")
         ada = windows["Ada"]
-        ada.sees(f"{BAR} .bar:not([popover])", "Grace asks for this article")
-        self.assertEqual(ada.texts(f"{BAR} .choices button"), ["Give", "Decline"])
-        ada.resize(600, 200)
-        ada.run("() => scrollTo(0, 0)")
-        ada.sees(f"{BAR} :popover-open", "Grace asks for this article")
-        ada.resize(1360, 800)
+        ada.sees("#bar p", "Grace asks for this article")
+        self.assertEqual(ada.texts("#bar .choices button"), ["Give", "Decline"])
+
+    def keep_a_draft(self, windows):
+        """Grace's words survive a reload, and go beside the text that Ada saves by closing it."""
+        write(windows["Grace"], ", she said.")
+        windows["Grace"].reload()
+        windows["Ada"].click("#bar [data-verb=edit]")
+        write(windows["Ada"], " indeed.")
+        windows["Ada"].click("#close")
+        windows["Ada"].sees("#budget [state=free]")
+        grace = windows["Grace"]
+        grace.click("#budget .edit")
+        grace.sees("#page[data-state=editing] textarea", "indeed.")
+        grace.sees("#draft", "she said.")
+        grace.photograph("example-draft")
+        grace.click("#bar [data-verb=discard]")
+        grace.sees_no("#draft")
 
 
 @needs(REDUX)

@@ -22,8 +22,6 @@ const byline = createByline({
   serverChecksBase: true,
   // Members can emit anything, so let in only this app's actions.
   accept: (action) => isFlagAction(action) || isOrderChange(action),
-  // A colleague is about to get the article.
-  onYield: () => editor.save(),
 });
 const store = createStore(
   combineReducers({ byline: byline.reducer, flags, order }),

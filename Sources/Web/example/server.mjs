@@ -101,7 +101,7 @@ function saveArticle(id, { text, revision, form = "", sequence = 0 }) {
   if (!isValid) throw refusal(400, "send text, revision and form as strings, and sequence as an integer");
   const stored = loadArticle(id);
   if (!mayStore(stored, { revision, form, sequence })) {
-    throw refusal(409, "the CMS has a newer text; copy yours, then close the article and open it again");
+    throw refusal(409, "the CMS has a newer text");
   }
   const next = stored.revision + 1;
   write(id, { text, revision: next, form, sequence, formRevision: next });

@@ -42,7 +42,7 @@ def writing_in_the_cms(mia, ada, grace):
     write(mia, "the mayor said")
     grace.sees("Mia", "unsaved", article="mayor")
     assert grace.byline("take", "mayor", "--yes")["lock"]["handover"]["state"] == "saved"
-    mia.sees("byline-lock[state=lost]")
+    mia.sees("#page[data-state=lost]")
 
 
 def finding_her_file_overwritten(mia, ada, grace):

@@ -205,11 +205,15 @@ def open_cms_as_guest(ada):
     return mia
 
 
-def write(page, text):
-    page.sees("byline-lock[state=editing]")
+def append(page, text):
     page.click("textarea")
     page.run("() => document.activeElement.setSelectionRange(1000, 1000)")
     page.paste(text)
+
+
+def write(page, text):
+    page.sees("#page[data-state=editing]")
+    append(page, text)
 
 
 def colliding(mia, grace):
@@ -227,12 +231,17 @@ def colliding(mia, grace):
         text += words
         taker.sees("#budget [state]", f"{name} is editing, with unsaved changes")
         taker.click("#budget .edit")
-        taker.click(f"{BAR} [data-verb=take]")
-        taker.click(f"{BAR} [data-verb=takeNow]")
-        taker.sees(f"{BAR} p", f"{name} saved it.")
-        taker.sees("byline-lock[state=editing]")
-        writer.sees("byline-lock[state=lost]")
+        taker.click("#bar [data-verb=take]")
+        taker.click("#bar [data-verb=takeNow]")
+        taker.sees("#bar p", f"{name} saved it.")
+        taker.sees("#page[data-state=editing]")
+        writer.sees("#page[data-state=lost]")
         assert taker.texts("textarea") == writer.texts("textarea") == [text]
+    # Mia now reads, through the gateway.
+    grace.sees_viewing("Mia", ["budget"])
+    write(linux, " tax.")
+    linux.click("#save")
+    mia.sees("textarea", f"{text} tax.")
     mia.click("#mayor .flag")
     linux.sees("#mayor .flag", "Flagged by Mia")
     linux.click("#budget .flag")
@@ -266,13 +275,21 @@ def pulling_her_cable(mia, ada, grace):
     eventually("her lock is an orphan", lambda: grace.lock("mayor")["state"] == "orphaned", 40)
     assert grace.lock("mayor")["changes"]["state"] == "unsaved"
     assert "unsaved changes" in grace.run("claim", "mayor").stderr
-    mia.sees("byline-lock[state=offline]")
+    mia.sees("#page[data-state=offline]")
     mia.sees("#cause", "Byline cannot be reached")
 
     subprocess.run([LAB, "cable", GUEST_HOST, "up"], check=True)
     write(mia, ".")
     mia.click("#save")
     grace.sees("Mia", "saved", article="mayor")
+
+
+def reloading(mia):
+    write(mia, " A draft.")
+    mia.reload()
+    mia.click("#mayor .edit")
+    mia.sees("#bar p", "were restored")
+    mia.sees("#page[data-state=editing] textarea", "Not saved yet. A draft.")
 
 
 def cms(ada, grace):
@@ -282,6 +299,7 @@ def cms(ada, grace):
     killing_the_gateway(mia, ada, grace)
     pulling_her_cable(mia, ada, grace)
     assert json.loads((store / "mayor.json").read_text())["text"] == "Not saved yet."
+    reloading(mia)
     # The same CMS under a name that the host does not allow.
     mia.new_tab("http://localhost:9000")
     mia.sees("#gate", "does not allow localhost:9000")

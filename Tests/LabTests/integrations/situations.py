@@ -6,7 +6,7 @@ Tests/Situations/snapshots.json has the same situations, for the tests of what a
 from forms import SITE, Form, download
 from harness import eventually, kit, lab, main, start
 from page import row
-from seats import BAR, SERVER
+from seats import SERVER
 
 EDITORS = ("Ada", "Grace", "Linus", "Mia", "Noor")
 UNREACHABLE = "Grace cannot be reached, and may still be editing"
@@ -29,12 +29,15 @@ class Example(Form):
         self.sees(f"#{article} byline-holder", label)
         self.click(f"#{article} .edit")
 
+    def is_in(self, state):
+        self.sees(f"#page[data-state={state}]")
+
     def offers(self, text, *labels):
-        self.sees(f"{BAR} p", text)
-        self.until(f"the bar offers {labels}", lambda: self.texts(f"{BAR} .choices button") == list(labels))
+        self.sees("#bar p", text)
+        self.until(f"the bar offers {labels}", lambda: self.texts("#bar .choices button") == list(labels))
 
     def press(self, label):
-        self.click(f"{BAR} .choices button", label)
+        self.click("#bar .choices button", label)
 
     def waits_and_stops(self, text, take):
         self.offers(text, "Wait", take)
@@ -54,7 +57,7 @@ class Example(Form):
         self.is_in("editing")
         self.fill("textarea", "Her words.")
         self.click("#save")
-        self.sees("#message", "Saved.")
+        self.sees("#progress", "Saved.")
         assert not self.errors, self.errors
 
 
@@ -102,7 +105,7 @@ def shut_down(ada, grace):
     page.waits_and_stops("Grace is offline, and has unsaved changes.", "Take over")
     page.photograph("shut-down")
     page.takes_over("Take over", "Grace is offline, and has unsaved changes. Take this article")
-    page.sees(f"{BAR} p", "Unsaved changes by Grace remain")
+    page.sees("#bar p", "Unsaved changes by Grace remain")
     page.saves()
 
 
@@ -136,7 +139,7 @@ def first_in(ada, grace):
     page = Example.of(ada)
     page.open("budget", UNREACHABLE)
     page.waits_and_stops(UNREACHABLE, "Take over anyway")
-    page.sees(f"{BAR} p", "Last seen: ")
+    page.sees("#bar p", "Last seen: ")
     page.photograph("first-in")
     page.takes_over("Take over anyway", TWO_TEXTS)
     page.saves()

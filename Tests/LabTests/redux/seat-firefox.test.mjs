@@ -18,7 +18,7 @@ test("in Firefox, a guest signs in, and the CMS saves her text before a take-ove
     await cms.run((url) => location.assign(url), siteURL);
     await cms.until("the CMS is live", shows, "#status", "live");
     await cms.run(() => document.querySelector("#weather .edit").click());
-    await cms.until("she may type", shows, "byline-lock[state=editing]", "");
+    await cms.until("she may type", shows, "#page[data-state=editing]", "");
     await isHeldBy("Noor", "weather", 20);
     await board.until("her board has the lock", shows, "#rows [data-group=yours]", "weather");
     await cms.run(() => {

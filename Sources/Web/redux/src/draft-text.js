@@ -32,7 +32,7 @@ export class DraftText {
    * @type {{key?: string, json: string, revision?: string, shown: {text: unknown, at: number}}[]}
    */
   beside = [];
-  #isChanged = false;
+  isUnsaved = false;
   #changedAt = 0;
   /** Begins the key of each record that it writes. */
   #id = randomID();
@@ -58,7 +58,7 @@ export class DraftText {
   }
 
   /** An object always counts as changed. */
-  get isUnsaved() { return this.#isChanged && (isObject(this.value) || this.value !== this.saved?.value); }
+  get #differs() { return isObject(this.value) || this.value !== this.saved?.value; }
 
   get #owner() {
     const { member } = this.#store;
@@ -88,7 +88,7 @@ export class DraftText {
     this.value = value;
     this.edits += 1;
     this.restoredAt = undefined;
-    this.#isChanged = true;
+    this.isUnsaved = this.#differs;
     this.#changedAt = Date.now();
     this.#timer ??= setTimeout(() => this.write(), draftDelay);
   }
@@ -117,12 +117,12 @@ export class DraftText {
   noteSave(saved, edits) {
     this.#setSaved(saved);
     this.restoredAt = undefined;
-    this.#isChanged = edits !== this.edits;
+    this.isUnsaved = edits !== this.edits && this.#differs;
     this.write();
   }
 
   revert() {
-    if (!this.saved || !this.#isChanged) return;
+    if (!this.saved || !this.isUnsaved) return;
     this.edits += 1;
     this.#endChanges();
     this.#replace(this.saved.json);
@@ -165,7 +165,7 @@ export class DraftText {
   #setSaved(saved) { this.saved = { ...saved, value: JSON.parse(saved.json) }; }
 
   #endChanges() {
-    this.#isChanged = false;
+    this.isUnsaved = false;
     this.restoredAt = undefined;
     this.write();
   }
@@ -185,11 +185,11 @@ export class DraftText {
   /** Returns the newest stored draft that fits into the text, and ends those that the CMS has. */
   #restore() {
     const { json, revision } = /** @type {SavedText} */ (this.saved);
-    const isUntouched = this.edits === 0 && !this.#isChanged;
+    const isUntouched = this.edits === 0 && !this.isUnsaved;
     const own = isUntouched && this.beside.find((draft) => draft.revision === revision && draft.json !== json);
     if (own) {
       this.#replace(own.json);
-      this.#isChanged = true;
+      this.isUnsaved = true;
       this.#key = own.key;
       this.restoredAt = own.shown.at;
     }

@@ -1,0 +1,57 @@
+// The page of `scripts/bench redux`: the list and the form of ReduxApps.md, and two textareas without Byline.
+
+import { setUpByline } from "../../Sources/Web/redux/byline-redux.js";
+import { useArticle, useStatus } from "../../Sources/Web/redux/react.js";
+import { createElement, useState } from "react";
+import { flushSync } from "react-dom";
+import { createRoot } from "react-dom/client";
+
+const byline = await setUpByline();
+const ids = Array.from({ length: 1000 }, (_, number) => `story-${number}`);
+const textOf = (length) => `${"The council voted on the budget. ".repeat(15)}\n`.repeat(length / 496 + 1).slice(0, length);
+const cms = { load: async (length) => ({ text: textOf(length), revision: 1 }) };
+const bench = globalThis.bench = { renders: 0, keys: [] };
+
+function Row({ id }) {
+  bench.renders += 1;
+  return <li>{id} {useStatus(byline, id).label}</li>;
+}
+
+const Bare = ({ length }) => <textarea ref={(field) => { if (field) field.value = textOf(length); }} />;
+
+function Plain({ length }) {
+  const [text, setText] = useState(() => textOf(length));
+  return <textarea value={text} onChange={(event) => setText(event.target.value)} />;
+}
+
+function Form({ length }) {
+  const { text = "", mayType, setText } = useArticle(byline, length, cms);
+  return <textarea value={text} readOnly={!mayType} onChange={(event) => setText(event.target.value)} />;
+}
+
+const [form, list] = [...document.querySelectorAll("div")].map((element) => createRoot(element));
+list.render(ids.map((id) => <Row key={id} id={id} />));
+
+bench.show = (name, length) => flushSync(() => form.render(createElement({ Bare, Plain, Form }[name], { length })));
+
+/** A browser's clock is coarse, so each time is the mean of ten calls. */
+bench.timeSetText = async () => {
+  const article = byline.open(1_000_000, cms);
+  await new Promise((resolve) => { article.subscribe(({ mayType }) => mayType && resolve()); });
+  const times = [];
+  for (let round = 0; round < 100; round += 1) {
+    // Texts of equal length that differ only at their end are the slowest to compare.
+    const texts = [..."0123456789"].map((digit) => structuredClone(textOf(999_999) + digit));
+    const start = performance.now();
+    texts.forEach(article.setText);
+    times.push((performance.now() - start) / texts.length);
+    await new Promise((resolve) => { setTimeout(resolve, 20); });
+  }
+  article.revert();
+  article.close();
+  return times;
+};
+
+addEventListener("keydown", ({ timeStamp }) => {
+  requestAnimationFrame(() => setTimeout(() => bench.keys.push(performance.now() - timeStamp)));
+});

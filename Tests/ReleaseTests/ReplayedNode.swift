@@ -73,6 +73,10 @@ final class ReplayedNode {
             dispatch(.linkUp(link, member, endpoint, isDialled: isOwn))
         case .frame where isToObserver:
             dispatch(.message(link, try decode(item.payload())))
+        case .frame where isOwn:
+            // Whether and when the observer voted depends on timing that a replay lacks.
+            let message = try decode(item.payload())
+            if case .facts = message { dispatch(.message(link, message)) }
         case .close where isOwn || isToObserver:
             dispatch(.linkDown(link))
         default: break

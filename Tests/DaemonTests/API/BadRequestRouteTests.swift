@@ -49,7 +49,7 @@ import Testing
 
     @Test(arguments: [
         (#"{"revision": 41}"#, "must be a string"), (#"{"token": "7"}"#, "must be a number"),
-        (#"{"offline": 1}"#, "must be true or false"), ("[]", "not a JSON object"),
+        (#"{"claim": 1}"#, "must be a string"), ("[]", "not a JSON object"),
         (#"{"revision": "41""#, "is wrong"),
     ])
     func `a check with a wrong field is told its type, and not to omit it`(

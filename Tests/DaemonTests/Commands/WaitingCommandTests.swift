@@ -63,11 +63,11 @@ import Vocabulary
             $0.seconds = 600
         }
         try await asking.prints("will hand over")
+        #expect(try await ada.notices.map(\.name) == [.lost, .answered], "neither is seen")
         try await grace.release("mayor")
         let done = try await asking.result()
         #expect(done.status == 0 && done.errors.contains("will hand over"), "\(done)")
-        #expect(
-            try await ada.client.notices().map(\.name) == [.lost, .answered], "neither is seen")
+        #expect(try await ada.notices.map(\.name) == [.lost], "the article outdates the answer")
     }
 
     @Test func `a client can send another request immediately after a wait ends`() async throws {

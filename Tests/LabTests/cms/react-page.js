@@ -1,4 +1,4 @@
-// The recipe for React of ReduxApps.md, without a build step.
+// A React component that uses the selectors, without a build step.
 
 import { createByline, redeem } from "http://127.0.0.1:7948/byline-redux.js";
 

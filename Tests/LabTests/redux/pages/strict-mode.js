@@ -1,4 +1,4 @@
-// The React recipe of ReduxApps.md in StrictMode, which runs every effect twice.
+// A hook that dispatches starts and stops, in StrictMode, which runs every effect twice.
 
 import { createByline, startEditingArticle, stopEditingArticle } from "./byline-redux.js";
 

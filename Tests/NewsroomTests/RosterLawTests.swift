@@ -189,6 +189,19 @@ struct FactBook {
         #expect(book.isOrderFree())
     }
 
+    @Test func `a key that has tried a used code can still join with a new one`() throws {
+        var book = try FactBook()
+        book.invite(20, by: 1, at: 3)
+        try book.redeem(21, of: 20, by: 5, at: 4)
+        book.admit(21, by: 1)
+        try book.redeem(22, of: 20, by: 6, at: 5)
+        book.invite(23, by: 1, at: 6)
+        let held = book.roster(book.facts)
+        try book.redeem(24, of: 23, by: 6, at: 7)
+        let brought = Array(book.facts.suffix(1))
+        #expect(held.acceptableFacts(brought, from: FactBook.key(6)) == brought)
+    }
+
     @Test
     func `a second admitted user of a single-use invite is excluded, and the key rotated`() throws {
         var book = try FactBook()

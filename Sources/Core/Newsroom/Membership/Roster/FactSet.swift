@@ -158,8 +158,14 @@ public struct FactSet: Hashable, Sendable {
         guard judged.roster.includes(stranger) else {
             return refusedRedemptions(in: brought, of: stranger, by: judged.roster)
         }
-        let isRival = judged.roster.overused.values.contains { $0.contains(stranger) }
-        if isRival, judged.roster.members[stranger]?.isProvisional == true { return [] }
+        // Only the invite that admits it counts, because it may have tried a used code before.
+        if let newcomer = judged.roster.members[stranger], newcomer.isProvisional,
+            let id = newcomer.redemption,
+            case .member(let redemption)? = (facts[id] ?? brought.first { $0.id == id })?.body,
+            judged.roster.overused[redemption.invite] != nil
+        {
+            return []
+        }
         return brought.filter { fact in
             if judged.counted.contains(fact.id) { return true }
             if case .member = fact.body { return false }

@@ -53,7 +53,7 @@ extension LabSuite {
                     try grace.lock("lead").map { $0.holder.editor == "Mia" && $0.established }
                         == true
                 }
-                #expect(try grace.byline("claim", "lead").errors.contains("Mia on browser holds"))
+                #expect(try grace.byline("claim", "lead").errors.contains("Mia holds"))
                 let refused = try noor.claim("lead")
                 #expect(refused.status == 409 && refused.body.contains("Mia"), "\(refused)")
                 #expect(try ada.byline("promote", "Mia", "--yes").errors.contains("is a seat"))

@@ -70,6 +70,17 @@ extension LabSuite {
         }
     }
 
+    /// `byline.open` with TinyMCE, and its drafts in IndexedDB.
+    @Suite(
+        needs(node: "ws", programs: "chromium", "firefox-esr"),
+        .enabled(if: hasWidgets, "needs Django, CodeMirror and Bootstrap"))
+    struct OpenArticles {
+        @Test(arguments: ["Chromium", "Firefox"])
+        func `her words survive take-overs, reloads and crashes`(browser: String) async throws {
+            try await runNodeTests("open.test.mjs", browser)
+        }
+    }
+
     /// It takes every core, so `scripts/test` runs it after all other suites.
     @Suite(needs(node: "redux", "ws", programs: "chromium")) struct ManyTabs {
         @Test("50 tabs that open under CPU load all get their article")

@@ -6,9 +6,9 @@ extension LabSuite {
     /// The example CMS, with the real Redux, in browsers on separate hosts.
     @Suite(.enabled(if: Browser.problem == nil, "needs a browser")) struct Redux {
         private static let port = 9_000
-        private static let editing = "byline-lock[state=editing]"
-        private static let lost = "byline-lock[state=lost]"
-        private static let bar = "document.querySelector('byline-lock').shadowRoot"
+        private static let editing = "#page[data-state=editing]"
+        private static let lost = "#page[data-state=lost]"
+        private static let bar = "document.querySelector('#bar')"
         private static let library = "/usr/share/nodejs/redux/dist/redux.js"
         private static let react = [
             "/usr/share/nodejs/react/umd/react.development.js",
@@ -146,7 +146,7 @@ extension LabSuite {
             #expect(ContinuousClock.now - killed > .seconds(8), "a page may be reloaded")
         }
 
-        /// Presses a button of the element `byline-lock`, once it is offered.
+        /// Presses a button of the bar, once it is offered.
         private func press(_ verb: String, in browser: Browser) async throws {
             let script = """
                 const button = \(Self.bar).querySelector('[data-verb=\(verb)]');

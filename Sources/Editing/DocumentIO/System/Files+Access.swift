@@ -8,7 +8,7 @@ extension Files {
     ///
     /// - Parameter adjust: changes the original's permissions.
     package static func copyAccess(
-        of original: String, to file: Int32, adjust: (mode_t) -> mode_t = { $0 }
+        of original: String, to file: Int32, adjust: (UInt32) -> UInt32 = { $0 }
     ) -> Bool {
         var old = stat()
         var new = stat()

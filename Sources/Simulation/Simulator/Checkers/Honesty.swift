@@ -57,9 +57,13 @@ final class Honesty: Checker {
                 // A node only acknowledges claims that it knows.
                 let contest = host.process?.state.locking.claims.lockTable.contests[ack.article]
                 let claim = contest?.contenders[ack.claim.member]?.claim
-                if let claim, claim.id == ack.claim {
-                    acked(ack.claim, ack.article, claim.term, host, simulation)
+                guard let claim, claim.id == ack.claim else { continue }
+                // Two machines with one key may have given this id to claims of different terms.
+                let isCloned = simulation.hosts.contains {
+                    $0.member == claim.member && $0.isTainted
                 }
+                let promised = isCloned ? host.disk.promisedTerm(of: claim) : nil
+                acked(ack.claim, ack.article, promised ?? claim.term, host, simulation)
             }
         case .acks(let acks):
             for ack in acks where ack.member == host.member {

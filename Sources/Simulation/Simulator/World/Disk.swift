@@ -215,6 +215,11 @@ package struct Disk: Equatable {
             && terms.contains { $0.key > term && $0.value.member == claim.member }
     }
 
+    /// The lowest term in which a claim with this id is promised.
+    func promisedTerm(of claim: Claim) -> Term? {
+        stored.promises[claim.article]?.filter { $0.value == claim.id }.keys.min()
+    }
+
     func ownClaim(_ article: ArticleID) -> Claim? { ownClaims[article] }
 
     /// Returns whether the node's own action is stored, or was stored and has left the window.

@@ -8,6 +8,12 @@ import Testing
         [command] + command.configuration.subcommands.flatMap(commands)
     }
 
+    /// Otherwise the parser describes the command's type at every start, which is slow.
+    @Test func `every command has a name`() {
+        let unnamed = commands(below: Byline.self).filter { $0.configuration.commandName == nil }
+        #expect(unnamed.map { "\($0)" } == [])
+    }
+
     @Test func `at 80 columns, no example is broken and each option keeps its column`() {
         for command in commands(below: Byline.self) {
             let page = Byline.helpMessage(for: command, columns: 80).split(separator: "\n")

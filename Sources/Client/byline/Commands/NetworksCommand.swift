@@ -20,6 +20,7 @@ struct NetworksCommand: ParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the networks that this machine is on or remembers.",
             discussion: """
                 EXAMPLES
@@ -57,6 +58,7 @@ struct NetworksCommand: ParsableCommand {
 
     struct Trust: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "trust",
             abstract: "Count a network as the office, for example after its router was replaced.",
             discussion: """
                 Trust only a network on which you would hear your colleagues. At home or on a \
@@ -73,6 +75,7 @@ struct NetworksCommand: ParsableCommand {
 
     struct Forget: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "forget",
             abstract: "Stop counting a network as the office.",
             discussion: """
                 The network becomes known again after 4 more hours with colleagues there.

@@ -22,6 +22,7 @@ struct SeatsCommand: ParsableCommand {
 
     struct Enable: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "enable",
             abstract: "Start the gateway through which guests reach this machine.",
             discussion: """
                 It runs whenever the daemon does. Without a certificate it makes its own, which \
@@ -70,6 +71,7 @@ struct SeatsCommand: ParsableCommand {
 
     struct Add: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "add",
             abstract: "Add a guest to the newsroom, and print her sign-in link.",
             discussion: "It needs an admin, or an invite code from one.")
 
@@ -88,7 +90,9 @@ struct SeatsCommand: ParsableCommand {
     }
 
     struct List: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "List this machine's seats.")
+        static let configuration = CommandConfiguration(
+            commandName: "list",
+            abstract: "List this machine's seats.")
 
         @OptionGroup var daemon: DaemonOptions
 
@@ -114,6 +118,7 @@ struct SeatsCommand: ParsableCommand {
 
     struct Link: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "link",
             abstract: "Print a new sign-in link, and sign the guest's browsers out.")
 
         @Argument(help: "The guest's name.")
@@ -128,6 +133,7 @@ struct SeatsCommand: ParsableCommand {
 
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "remove",
             abstract: "Remove a guest from the newsroom, and release her locks.")
 
         @Argument(help: "The guest's name.")
@@ -148,6 +154,7 @@ struct SeatsCommand: ParsableCommand {
 
     struct Disable: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "disable",
             abstract: "Stop the gateway. The guests stay members, and signed in.")
 
         @OptionGroup var daemon: DaemonOptions

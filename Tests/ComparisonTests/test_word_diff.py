@@ -109,7 +109,6 @@ class WordDiffTests(unittest.TestCase):
         report = json.loads(diff("Café", "Café".encode("cp1252"), "--json").stdout)
         self.assertEqual([run["text"] for run in report["paragraphs"][0]["runs"]], ["Café", r"Caf\xe9"])
         self.assertEqual(report["otherDifferences"], ["the encoding"])
-        self.assertEqual(report["guessedEncodings"], {"old": None, "new": None})
 
     def test_the_refusal_of_nul_bytes_names_utf_16_without_a_mark(self):
         for content in (b"\x89PNG\r\n\x1a\n\0\0\0", "Café".encode("utf-16-le"), "Café".encode("utf-16-be")):

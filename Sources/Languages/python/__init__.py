@@ -42,7 +42,7 @@ def locale_language(environment: Mapping[str, str] = os.environ) -> str:
 
 
 def set_language(code: str | None) -> None:
-    """None changes nothing: an older daemon names no language. A language without data is English."""
+    """None changes nothing, as when no variable or answer names one. A language without data is English."""
     global _language, _catalogue
     if code is None or code == _language:
         return

@@ -3,11 +3,10 @@
 It reads plain text, ODT and DOCX, and recognizes them by content, because a kept version has no
 extension. Tracked changes count as accepted. Exits with 1 if a file cannot be compared, else with 0.
 
---json prints {old, new, same, paragraphs, otherDifferences, guessedEncodings}:
+--json prints {old, new, same, paragraphs, otherDifferences}:
 - `paragraphs` has the changed ones, as {part, number, runs: [{change, text, joined}]}. `change` is "same",
   "removed" or "added". `joined` is true if no space precedes the run, as in Chinese.
 - `otherDifferences` names what else differs. `same` is true if both lists are empty.
-- `guessedEncodings` is {old, new}, and both are always null.
 """
 
 import argparse
@@ -53,7 +52,6 @@ def print_differences(options: argparse.Namespace) -> None:
             report = {
                 "old": old.label, "new": new.label, "same": not (paragraphs or others),
                 "paragraphs": paragraphs, "otherDifferences": others,
-                "guessedEncodings": {"old": None, "new": None},
             }
             print(json.dumps(report, default=asdict, ensure_ascii=False), file=output)
         else:

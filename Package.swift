@@ -53,14 +53,14 @@ func module(
     exclude: [String] = [], plugins: [Target.PluginUsage] = []
 ) -> Target {
     .target(
-        name: other ?? name(of: path), dependencies: withLayers(dependencies),
+        name: other ?? name(of: path), dependencies: withExports(dependencies),
         path: "Sources/" + path,
         exclude: exclude, swiftSettings: strict, plugins: plugins)
 }
 
 func program(_ path: String, on dependencies: [Target.Dependency]) -> Target {
     .executableTarget(
-        name: name(of: path), dependencies: withLayers(dependencies), path: "Sources/" + path,
+        name: name(of: path), dependencies: withExports(dependencies), path: "Sources/" + path,
         swiftSettings: strict)
 }
 
@@ -78,15 +78,24 @@ func layers(below name: String) -> [Target.Dependency] {
     ]
 }
 
-/// Adds the core's layers to a target that uses `Newsroom`, which exports them. Otherwise it is not
-/// rebuilt when a layer's type changes its size, and crashes.
+/// The modules that a module exports.
+let exports = [
+    "Newsroom": layerNames.map { "Newsroom" + $0 },
+    "FileAccess": ["FileFacts"],
+    "Documents": ["FileFacts"],
+    "DocumentIO": ["FileAccess", "FileFacts"],
+]
+
+/// Adds the modules that the dependencies export. Otherwise the target is not rebuilt when a type
+/// of theirs changes its size, and crashes.
 /// To see whether SwiftPM still needs this, remove it, add a field to a struct in `NewsroomValues`,
 /// and check that an incremental build recompiles the users of `Newsroom`.
-func withLayers(_ dependencies: [Target.Dependency]) -> [Target.Dependency] {
-    let usesCore = dependencies.contains {
-        if case .byNameItem("Newsroom", _) = $0 { true } else { false }
+func withExports(_ dependencies: [Target.Dependency]) -> [Target.Dependency] {
+    let names = dependencies.compactMap {
+        if case .byNameItem(let name, _) = $0 { name } else { nil }
     }
-    return dependencies + (usesCore ? layerNames.map { .target(name: "Newsroom" + $0) } : [])
+    let exported = Set(names.flatMap { exports[$0] ?? [] }).subtracting(names)
+    return dependencies + exported.sorted().map { .target(name: $0) }
 }
 
 func systemLibrary(_ name: String, _ pkgConfig: String, from package: String) -> Target {
@@ -100,7 +109,7 @@ func tests(_ name: String, on dependencies: [Target.Dependency] = [], exclude: [
     -> Target
 {
     .testTarget(
-        name: name, dependencies: withLayers(dependencies), exclude: exclude,
+        name: name, dependencies: withExports(dependencies), exclude: exclude,
         swiftSettings: strict + [.unsafeFlags(["-Onone"], .when(configuration: .release))])
 }
 
@@ -188,12 +197,14 @@ let clients: [Target] = [
     module(
         "Client/BylineClient", on: nio + ["Languages", "PrivateFiles", "Vocabulary", http],
         exclude: ["BylineClient.docc"]),
+    module("Client/Opener", on: ["BylineClient", "HelperPrograms"]),
     module("Client/TypedNames", on: ["BylineClient", "Vocabulary"]),
     program(
         "Client/byline",
         on: [
             "Agents", "BylineClient", "CStartup", "DocumentIO", "Documents", "EditorActions",
-            "Folders", "JSONRPC", "LanguageServer", "Languages", "PrivateFiles", "QRCodes",
+            "FileAccess", "Folders", "HelperPrograms", "JSONRPC", "LanguageServer", "Languages",
+            "Opener", "PrivateFiles", "QRCodes",
             "StandardStreams", "SystemCalls", "TimeLimits", "TypedNames", "Vocabulary",
             argumentParser, signals, system,
         ]),
@@ -206,18 +217,21 @@ let clients: [Target] = [
 ]
 
 let editing: [Target] = [
-    module("Editing/Documents", on: ["BylineClient", "PrivateFiles"]),
+    module("Editing/Documents", on: ["BylineClient", "FileFacts", "PrivateFiles"]),
     module(
         "Editing/DocumentIO",
         on: [
-            "BylineClient", "CAttributes", "Documents", "DurableFiles", "PrivateFiles",
+            "BylineClient", "CAttributes", "Documents", "DurableFiles", "FileAccess",
+            "PrivateFiles",
             "SystemCalls", crypto, system,
         ]),
     module("Editing/Folders", on: documentShell + ["CFanotify", "CSpawn", "Languages"]),
     module("Editing/JSONRPC", on: ["BylineClient"]),
     module("Editing/LanguageServer", on: documentShell + ["JSONRPC", "Languages"]),
     module("Editing/Agents", on: documentShell + ["JSONRPC"]),
-    module("Editing/EditorActions", on: documentShell + subprocess + ["Folders", "Languages"]),
+    module(
+        "Editing/EditorActions",
+        on: documentShell + subprocess + ["Folders", "Languages", "Opener"]),
 ]
 
 let simulation: [Target] = [
@@ -246,6 +260,9 @@ let support: [Target] = [
     module("Support/TimeLimits"),
     module("Support/PrivateFiles"),
     module("Support/DurableFiles", on: [system]),
+    module("Support/FileFacts"),
+    module("Support/FileAccess", on: ["DurableFiles", "FileFacts", system]),
+    module("Support/HelperPrograms", on: subprocess),
     module("Support/QRCodes", on: ["CQREncode"]),
     // SwiftPM warns of -D_REENTRANT in Avahi's pkg-config files, so the header names the packages.
     .systemLibrary(name: "CAttributes", path: "Sources/Support/CAttributes"),
@@ -342,7 +359,7 @@ let wantsSlowTests = Context.environment["BYLINE_SLOW_TESTS"] != nil
 
 let fuzzer: Target = .executableTarget(
     name: "Fuzzer",
-    dependencies: withLayers(
+    dependencies: withExports(
         nio + [
             "Agents", "BylineClient", "Discovery", "DocumentIO", "Documents", "Hooks", "JSONRPC",
             "LocalAPI", "Newsroom", "NewsroomAPI", "Node", "Pairing", "Redux", "Replication",

@@ -6,8 +6,6 @@ package enum FolderLimits {
     static let searchedEntries = 30_000
     /// How long that search may take. A hint is not worth a wait.
     static let hintSearch = Duration.milliseconds(500)
-    /// The longest path that Linux accepts: `PATH_MAX`, without the final zero.
-    static let pathBytes = 4_095
     /// The maximum number of folders on one machine, which is as many as a member may announce.
     package static let folders = 16
     /// The maximum bytes in a folder's name. Most of an article's id is left for the path.
@@ -60,8 +58,6 @@ package enum FolderLimits {
     package static let plantings = 8
     /// How long the result of checking a sync tool's ignore rules is cached.
     package static let ignoreRules = Duration.seconds(10)
-    /// A file server that takes longer to answer counts as gone.
-    package static let serverAnswer = Duration.seconds(3)
     /// How long git may take. The watcher waits for it, and then judges without its answer.
     package static let gitAnswer = Duration.seconds(3)
     /// The longest that a directory's listing is used, however slow the server is.

@@ -53,8 +53,7 @@ package enum DocumentLimits {
     /// Of a document's saves without a marker within this interval, one between the first and the
     /// last is no longer kept once the next has its text.
     static let autosaves = Duration.seconds(60)
-    /// A file must be unchanged for this long before it is read: a save takes several steps.
-    package static let settle = Duration.milliseconds(250)
+    package static let settle = FileMetadata.settle
     /// A marker or file may be missing for this long during a save.
     package static let flicker = Duration.seconds(1)
     /// If a lost marker has been back for this long, the program wrote it for an edit and not for a

@@ -8,8 +8,6 @@ enum ActionLimits {
     static let suggestedFolders = 5
     /// The time for counting the articles of a directory that is offered.
     static let folderCount = Duration.milliseconds(500)
-    /// How long to wait for xdg-open to fail before assuming that it succeeded.
-    static let opener = Duration.seconds(3)
     /// How long a claim for a merge waits for a majority.
     static let ackSeconds = 2.0
     /// The largest report of a comparison or a merge.

@@ -11,7 +11,7 @@ enum Arrows {
         "Redux": [], "Replication": [], "Vocabulary": [],
         "Newsroom": core.union(["Redux", "Replication", "Vocabulary"]),
         "Pairing": ["BylineClient", "Crypto", "Vocabulary"],
-        "Documents": ["BylineClient", "PrivateFiles"],
+        "FileFacts": [], "Documents": ["BylineClient", "FileFacts", "PrivateFiles"],
     ]
 
     static let forbidden: [(targets: [String], modules: Set<String>, reason: String)] = [

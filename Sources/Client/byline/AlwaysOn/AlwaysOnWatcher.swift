@@ -1,9 +1,9 @@
 internal import ArgumentParser
 internal import BylineClient
 internal import DocumentIO
-internal import EditorActions
 internal import FoundationEssentials
 internal import Glibc
+internal import HelperPrograms
 
 /// The always-on member's watcher. Its unit sees only the folders that a drop-in file names.
 struct AlwaysOnWatcher {

@@ -1,4 +1,4 @@
-internal import DocumentIO
+internal import FileAccess
 internal import Glibc
 internal import PrivateFiles
 

@@ -1,6 +1,6 @@
 internal import BylineClient
-internal import EditorActions
 internal import Glibc
+internal import HelperPrograms
 
 /// The system user that runs the always-on member, and owns its home.
 struct ServiceAccount {

@@ -1,5 +1,5 @@
-internal import EditorActions
 internal import Glibc
+internal import HelperPrograms
 
 /// The systemd system unit that runs the always-on member.
 enum SystemUnit {

@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
-internal import EditorActions
+internal import Opener
 
 struct BoardCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,5 +1,4 @@
 internal import BylineClient
-internal import EditorActions
 internal import FoundationEssentials
 
 /// What `byline daemon status` reports.

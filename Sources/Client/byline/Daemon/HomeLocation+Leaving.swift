@@ -1,7 +1,7 @@
 internal import BylineClient
-internal import DocumentIO
-internal import EditorActions
+internal import FileAccess
 internal import Glibc
+internal import HelperPrograms
 
 /// Sets a home's newsroom aside.
 extension HomeLocation {

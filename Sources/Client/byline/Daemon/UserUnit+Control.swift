@@ -1,5 +1,5 @@
 internal import BylineClient
-internal import EditorActions
+internal import HelperPrograms
 
 extension UserUnit {
     /// Runs a systemctl(1) command on the unit. systemctl prints its own errors to standard error.

@@ -1,6 +1,6 @@
 internal import BylineClient
-internal import EditorActions
 internal import Glibc
+internal import HelperPrograms
 
 /// Runs the command of `byline edit --on-yield` when the lock is about to move.
 ///

@@ -6,6 +6,7 @@ internal import EditorActions
 internal import FoundationEssentials
 internal import Glibc
 internal import Languages
+internal import Opener
 
 /// Does for pages and notifications what the daemon must not: it reads the editor's files and
 /// starts her programs. It reads one `HelperRequest`, and prints one `HelperReply`.

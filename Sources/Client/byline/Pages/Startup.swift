@@ -1,7 +1,7 @@
 internal import BylineClient
 internal import DocumentIO
-internal import EditorActions
 internal import FoundationEssentials
+internal import HelperPrograms
 internal import Languages
 internal import PrivateFiles
 

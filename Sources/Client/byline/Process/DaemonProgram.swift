@@ -1,9 +1,9 @@
 internal import ArgumentParser
 internal import BylineClient
-internal import DocumentIO
-internal import EditorActions
+internal import FileAccess
 internal import FoundationEssentials
 internal import Glibc
+internal import HelperPrograms
 internal import Synchronization
 internal import TimeLimits
 

@@ -1,5 +1,5 @@
 /// An editor program whose marker files (lock or swap files) Byline recognizes. All differences
-/// between the programs are listed in this file.
+/// between the programs, except their markers' names, are listed in this file.
 ///
 /// To add one:
 ///
@@ -86,28 +86,9 @@ package enum EditorProgram: String, CaseIterable, Sendable {
     }
 }
 
-extension MarkerName {
-    package enum Kind: CaseIterable, Sendable {
-        case libreOffice
-        /// The swap file of Vim, which nano imitates.
-        case swap
-        case emacs, kate, microsoftOffice, inCopy
-
-        /// The marker name's prefix and suffix, and the pattern that makes sync tools ignore it.
-        package var naming: (prefix: String, suffix: String, ignoreRule: String?) {
-            switch self {
-            case .libreOffice: (".~lock.", "#", ".~lock.*")
-            case .swap: (".", ".swp", ".*.sw?")
-            case .emacs: (".#", "", ".#*")
-            case .kate: (".", ".kate-swp", ".*.kate-swp")
-            case .microsoftOffice: ("~$", "", nil)
-            case .inCopy: ("~", ".idlk", nil)
-            }
-        }
-
-        /// The program assumed to have written such a marker, unless its content names another.
-        package var program: EditorProgram {
-            EditorProgram.allCases.first { $0.rules.marker == self } ?? .libreOffice
-        }
+extension MarkerName.Kind {
+    /// The program assumed to have written such a marker, unless its content names another.
+    package var program: EditorProgram {
+        EditorProgram.allCases.first { $0.rules.marker == self } ?? .libreOffice
     }
 }

@@ -1,6 +1,7 @@
 package import BylineClient
 internal import DocumentIO
 internal import Documents
+internal import Opener
 
 /// A file that the board may reach: a document inside a watched folder, after links are resolved.
 package struct WatchedDocument {

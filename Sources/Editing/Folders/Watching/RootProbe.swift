@@ -50,7 +50,7 @@ final class RootProbe: Sendable {
     ///
     /// If an earlier call to the server is still blocked, no new call is made, and `limit` counts
     /// from the start of the earlier one.
-    func read(within limit: Duration = FolderLimits.serverAnswer) async -> Result<Folder, Outage> {
+    func read(within limit: Duration = Files.serverAnswer) async -> Result<Folder, Outage> {
         guard isOnNetwork else { return readName() }
         let (since, isNew) = state.withLock { state in
             let since = state.pending ?? .now

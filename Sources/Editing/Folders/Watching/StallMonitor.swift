@@ -27,7 +27,7 @@ final class StallMonitor: Sendable {
 
     /// Checks periodically for a blocked pass, until the task is cancelled.
     func run(reportingTo client: DaemonClient) async {
-        while (try? await Task.sleep(for: FolderLimits.serverAnswer)) != nil {
+        while (try? await Task.sleep(for: Files.serverAnswer)) != nil {
             let seen = state.withLock { $0 }
             guard let (path, probe, since) = seen.current, !seen.hasReported,
                 since + DocumentLimits.flicker < .now, var request = seen.request,

@@ -9,7 +9,7 @@ private final class Slot<Value: Sendable>: Sendable {
 ///
 /// - Returns: nil if they take too long. They then continue on their own thread.
 package func unlessHung<Value: Sendable>(
-    after limit: Duration = FolderLimits.serverAnswer, _ work: @escaping @Sendable () -> Value
+    after limit: Duration = Files.serverAnswer, _ work: @escaping @Sendable () -> Value
 ) -> Value? {
     let slot = Slot<Value>()
     let finished = DispatchSemaphore(value: 0)

@@ -1,4 +1,3 @@
-package import BylineClient
 internal import Glibc
 
 /// Why something cannot be done with a folder or file.
@@ -7,23 +6,16 @@ public struct FolderError: Error, Hashable, CustomStringConvertible {
     package let cause: String
     /// The next step at a terminal.
     package private(set) var command: String?
-    private var translation: String?
-
-    /// The cause as sentences for an editor.
-    package var editorText: String { translation ?? cause.asSentence }
+    /// The cause as sentences in the editor's language, if it has been translated.
+    package private(set) var translation: String?
 
     /// The whole message, without capital and period.
     public var description: String { cause + (command.map { "; " + $0 } ?? "") }
 
-    package init(_ cause: String, command: String? = nil) {
+    package init(_ cause: String, command: String? = nil, translation: String? = nil) {
         self.cause = cause
         self.command = command
-    }
-
-    /// Creates an error that an editor can cause on the board, and so reads in her language.
-    package init(text: (Wording) -> String) {
-        cause = text(.terminal)
-        translation = text(.editor)
+        self.translation = translation
     }
 
     /// A system call's failure, such as "cannot read /a: Permission denied; check its permissions".

@@ -11,6 +11,9 @@ package struct FileMetadata: Hashable, Sendable {
         }
     }
 
+    /// A file must be unchanged for this long before it is read: a save takes several steps.
+    package static let settle = Duration.milliseconds(250)
+
     package let identity: Identity
     package var size: Int64
     /// The file's modification time (mtime), since 1970. Sync tools preserve this time.
@@ -32,7 +35,7 @@ package struct FileMetadata: Hashable, Sendable {
         (identity, size, modified) == (other.identity, other.size, other.modified)
     }
 
-    func hasSizeAndTime(of other: FileMetadata?) -> Bool {
+    package func hasSizeAndTime(of other: FileMetadata?) -> Bool {
         (size, modified) == (other?.size, other?.modified)
     }
 }

@@ -1,8 +1,9 @@
-internal import Documents
 internal import Glibc
 
 /// Operations on paths. They work on bytes, because a combining accent would hide a slash.
 package enum Path {
+    /// The longest path that Linux accepts: `PATH_MAX`, without the final zero.
+    private static let maximumBytes = 4_095
     private static let slash = UInt8(ascii: "/")
 
     /// `name` below `directory`. Either may be empty.
@@ -36,11 +37,11 @@ package enum Path {
         guard isTooLong(path), path.utf8.contains(slash) else { return }
         throw FolderError(
             "the path \(path.prefix(40))… has \(path.utf8.count) bytes, but the system allows "
-                + "\(FolderLimits.pathBytes); check the argument")
+                + "\(maximumBytes); check the argument")
     }
 
     private static func isTooLong(_ path: String) -> Bool {
-        path.utf8.count > FolderLimits.pathBytes
+        path.utf8.count > maximumBytes
     }
 
     /// An absolute directory and all above it, the nearest first. A path that is too long has none.
@@ -69,18 +70,5 @@ package enum Path {
         guard !path.isEmpty, directory != path, !isTooLong(path) else { return path }
         let parent = resolved(directory)
         return name == ".." ? split(parent).directory : name == "." ? parent : join(parent, name)
-    }
-}
-
-extension String {
-    /// The text without white space at its ends.
-    package var trimmed: String {
-        String(drop(while: \.isWhitespace).reversed().drop(while: \.isWhitespace).reversed())
-    }
-}
-
-extension Sequence<UInt8> {
-    package var hexadecimal: String {
-        map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
     }
 }

@@ -1,6 +1,3 @@
-public import BylineClient
-package import Documents
-internal import FoundationEssentials
 internal import Glibc
 
 extension FileMetadata {
@@ -21,14 +18,4 @@ extension FileMetadata {
     /// Whether some users may not read it.
     package var isPrivate: Bool { mode & S_IROTH == 0 }
     package var isLink: Bool { mode & S_IFMT == S_IFLNK }
-}
-
-extension Duration {
-    /// The time since 1970.
-    package static var wallClock: Duration { Timestamp.now.since1970 }
-}
-
-extension Timestamp {
-    /// The current time.
-    public static var now: Timestamp { Timestamp(Date()) }
 }

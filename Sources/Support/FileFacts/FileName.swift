@@ -11,14 +11,14 @@ package enum FileName {
 
     /// Whether a name or path is that of an export or a photo, which people replace without opening
     /// it.
-    static func isExport(_ name: String) -> Bool {
+    package static func isExport(_ name: String) -> Bool {
         ["pdf", "png", "jpg", "jpeg", "gif", "webp"].contains(name.fileExtension)
     }
 
     /// The part of a restored copy's file name that precedes the revision.
     package static let restoredMark = ".restored-"
 
-    static func isRestoredCopy(_ path: String) -> Bool {
+    package static func isRestoredCopy(_ path: String) -> Bool {
         path.split(separator: "/").last?.contains(restoredMark) ?? false
     }
 
@@ -54,22 +54,4 @@ package enum FileName {
 
     private static let conflictWords = ["confli", "konfli", "конфл", "競合", "冲突", "衝突", "충돌"]
     private static let copyWords = ["cop", "cóp", "kopi", "коп", "コピー", "副本", "複本", "사본"]
-}
-
-extension String {
-    /// The text between a prefix and a suffix, compared as bytes; nil if there is none.
-    package func between(_ prefix: String, _ suffix: String) -> String? {
-        guard utf8.count > prefix.utf8.count + suffix.utf8.count, utf8.starts(with: prefix.utf8),
-            utf8.suffix(suffix.utf8.count).elementsEqual(suffix.utf8)
-        else { return nil }
-        let middle = utf8.dropFirst(prefix.utf8.count).dropLast(suffix.utf8.count)
-        return String(decoding: middle, as: UTF8.self)
-    }
-
-    /// The lower-case text after the last dot of a file name; empty if there is none.
-    package var fileExtension: String {
-        let parts = utf8.split(separator: UInt8(ascii: "."))
-        guard parts.count >= 2 else { return "" }
-        return String(decoding: parts[parts.count - 1], as: UTF8.self).lowercased()
-    }
 }

@@ -1,4 +1,3 @@
-internal import Documents
 internal import DurableFiles
 internal import Glibc
 internal import SystemPackage
@@ -62,31 +61,15 @@ package enum Files {
         return statvfs(path, &status) == 0 || !serverErrors.contains(errno)
     }
 
+    /// A file server that takes longer to answer counts as gone.
+    package static let serverAnswer = Duration.seconds(3)
+
     /// The errors of a network file system that has given up on its server.
     package static let serverErrors = [EHOSTDOWN, EHOSTUNREACH, ENOTCONN, ETIMEDOUT, EAGAIN, EIO]
 
     /// The names in a directory; none if it cannot be read.
     package static func names(in path: String) -> [String] {
         (try? list(path))?.entries.map(\.name) ?? []
-    }
-
-    /// Hands a document's bytes to `body` in pieces. Every reading of a document or a marker
-    /// passes here, because on SMB an open file makes a save delete the document.
-    ///
-    /// - Parameter isIdle: this machine holds the document's lock, and its program has ended or is
-    ///   waiting for Byline.
-    package static func stream(
-        document path: String, isIdle: Bool = false, limit: Int = .max,
-        _ body: (UnsafeRawBufferPointer) -> Void
-    ) throws(FolderError) {
-        let mount = Mount(of: path)
-        guard mount.isSafeToRead || isIdle && mount.access == .whenIdle else {
-            throw FolderError(
-                "\(path) is on a share where reading it could make a save fail; copy it yourself")
-        }
-        let read = OwnRead.begin(path)
-        defer { read?.end() }
-        try stream(path, limit: limit, body)
     }
 
     /// Hands a regular file's bytes to `body` in pieces, up to a limit.
@@ -127,7 +110,7 @@ package enum Files {
     }
 
     /// A small text file; nil if it cannot be read.
-    package static func text(of path: String, limit: Int = FolderLimits.markerBytes) -> String? {
+    package static func text(of path: String, limit: Int = 4_096) -> String? {
         (try? read(path, limit: limit)).map { String(decoding: $0, as: UTF8.self) }
     }
 

@@ -1,5 +1,24 @@
 /// The name of a file with which an editor program marks a document as open.
 package struct MarkerName: Hashable, Sendable {
+    package enum Kind: CaseIterable, Sendable {
+        case libreOffice
+        /// The swap file of Vim, which nano imitates.
+        case swap
+        case emacs, kate, microsoftOffice, inCopy
+
+        /// The marker name's prefix and suffix, and the pattern that makes sync tools ignore it.
+        package var naming: (prefix: String, suffix: String, ignoreRule: String?) {
+            switch self {
+            case .libreOffice: (".~lock.", "#", ".~lock.*")
+            case .swap: (".", ".swp", ".*.sw?")
+            case .emacs: (".#", "", ".#*")
+            case .kate: (".", ".kate-swp", ".*.kate-swp")
+            case .microsoftOffice: ("~$", "", nil)
+            case .inCopy: ("~", ".idlk", nil)
+            }
+        }
+    }
+
     package let kind: Kind
     /// The document's name. Microsoft Office and InCopy keep only a part of it.
     package let document: String

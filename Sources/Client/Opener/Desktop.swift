@@ -1,8 +1,12 @@
 package import BylineClient
 internal import FoundationEssentials
+internal import HelperPrograms
 
 /// Opens a file or a link in the desktop's program for it.
 package enum Desktop {
+    /// How long to wait for xdg-open to fail before assuming that it succeeded.
+    private static let failureTime = Duration.seconds(3)
+
     package static func open(_ url: String, with program: String = "a browser")
         async throws(Obstacle)
     {
@@ -22,7 +26,7 @@ package enum Desktop {
         await withTaskGroup(of: Int32.self) { group in
             group.addTask { await HelperProgram.run(["xdg-open", url]) }
             group.addTask {
-                try? await Task.sleep(for: ActionLimits.opener)
+                try? await Task.sleep(for: failureTime)
                 return 0
             }
             defer { group.cancelAll() }

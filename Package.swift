@@ -83,7 +83,8 @@ let exports = [
     "Newsroom": layerNames.map { "Newsroom" + $0 },
     "FileAccess": ["FileFacts"],
     "Documents": ["FileFacts"],
-    "DocumentIO": ["FileAccess", "FileFacts"],
+    "FolderIdentity": ["FileAccess", "FileFacts"],
+    "DocumentIO": ["FileAccess", "FileFacts", "FolderIdentity"],
 ]
 
 /// Adds the modules that the dependencies export. Otherwise the target is not rebuilt when a type
@@ -172,7 +173,7 @@ let daemon: [Target] = [
     module(
         "Daemon/Doctor",
         on: subprocess + [
-            "BylineClient", "Discovery", "DocumentIO", "Languages", "Newsroom",
+            "BylineClient", "Discovery", "FolderIdentity", "Languages", "Newsroom",
             "PrivateFiles", "Replication", "Storage", "TimeLimits", "Transport", "Wire",
         ]),
     module(
@@ -197,13 +198,15 @@ let clients: [Target] = [
     module(
         "Client/BylineClient", on: nio + ["Languages", "PrivateFiles", "Vocabulary", http],
         exclude: ["BylineClient.docc"]),
+    module("Client/FolderIdentity", on: ["BylineClient", "FileAccess", crypto]),
     module("Client/Opener", on: ["BylineClient", "HelperPrograms"]),
     module("Client/TypedNames", on: ["BylineClient", "Vocabulary"]),
     program(
         "Client/byline",
         on: [
             "Agents", "BylineClient", "CStartup", "DocumentIO", "Documents", "EditorActions",
-            "FileAccess", "Folders", "HelperPrograms", "JSONRPC", "LanguageServer", "Languages",
+            "FileAccess", "FolderIdentity", "Folders", "HelperPrograms", "JSONRPC",
+            "LanguageServer", "Languages",
             "Opener", "PrivateFiles", "QRCodes",
             "StandardStreams", "SystemCalls", "TimeLimits", "TypedNames", "Vocabulary",
             argumentParser, signals, system,
@@ -221,9 +224,8 @@ let editing: [Target] = [
     module(
         "Editing/DocumentIO",
         on: [
-            "BylineClient", "CAttributes", "Documents", "DurableFiles", "FileAccess",
-            "PrivateFiles",
-            "SystemCalls", crypto, system,
+            "BylineClient", "CAttributes", "Documents", "DurableFiles", "FolderIdentity",
+            "PrivateFiles", "SystemCalls", crypto, system,
         ]),
     module("Editing/Folders", on: documentShell + ["CFanotify", "CSpawn", "Languages"]),
     module("Editing/JSONRPC", on: ["BylineClient"]),

@@ -86,7 +86,7 @@ import Testing
         let request = FolderRequest(
             path: scratch.root + "/Articles", name: nil, mode: .share, writesIgnores: false)
         try folders.add(request, among: []) { _, limits in
-            limits = VersionStore.Limits()
+            limits = VersionLimits()
             limits?.days = 365
         }
         try folders.remove(request.path)

@@ -1,5 +1,5 @@
 internal import BylineClient
-internal import DocumentIO
+internal import FolderIdentity
 internal import PrivateFiles
 internal import Synchronization
 internal import TimeLimits

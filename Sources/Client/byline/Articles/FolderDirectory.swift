@@ -1,6 +1,5 @@
 internal import BylineClient
-internal import DocumentIO
-internal import Documents
+internal import FolderIdentity
 internal import PrivateFiles
 
 /// An argument that names a directory of a folder, or one above folders, rather than an article.

@@ -1,5 +1,5 @@
 internal import BylineClient
-internal import DocumentIO
+internal import FolderIdentity
 
 extension HomeOption {
     /// Returns the article id for an argument, which is a file inside a folder or else an id.

@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
-internal import DocumentIO
+internal import FolderIdentity
 internal import Glibc
 
 struct LocksCommand: AsyncParsableCommand {

@@ -1,5 +1,5 @@
 internal import BylineClient
-internal import DocumentIO
+internal import FolderIdentity
 
 enum ExitStatus: Int32 {
     case other = 1

@@ -114,9 +114,9 @@ struct FolderAddCommand: AsyncParsableCommand {
         for warning in added.warnings { Output.error("byline: warning: \(warning)") }
     }
 
-    private func limits(from old: VersionStore.Limits?) -> VersionStore.Limits? {
+    private func limits(from old: VersionLimits?) -> VersionStore.Limits? {
         guard keepDays ?? keepMib ?? keepFileMib != nil else { return old }
-        var limits = old ?? VersionStore.Limits()
+        var limits = old ?? VersionLimits()
         limits.days = keepDays.map(Int.init) ?? limits.days
         limits.totalMiB = keepMib.map(Int.init) ?? limits.totalMiB
         limits.fileMiB = keepFileMib.map(Int.init) ?? limits.fileMiB

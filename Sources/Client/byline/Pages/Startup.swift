@@ -1,5 +1,5 @@
 internal import BylineClient
-internal import DocumentIO
+internal import FolderIdentity
 internal import FoundationEssentials
 internal import HelperPrograms
 internal import Languages

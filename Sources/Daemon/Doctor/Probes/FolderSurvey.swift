@@ -1,5 +1,5 @@
 internal import BylineClient
-internal import DocumentIO
+internal import FolderIdentity
 internal import TimeLimits
 
 /// The home's folders as they look without the watcher.

@@ -1,4 +1,4 @@
-internal import DocumentIO
+internal import FolderIdentity
 internal import FoundationEssentials
 internal import Glibc
 

@@ -1,4 +1,4 @@
-internal import Documents
+package import Documents
 
 extension Files {
     /// Hands a document's bytes to `body` in pieces. Every reading of a document or a marker
@@ -18,5 +18,13 @@ extension Files {
         let read = OwnRead.begin(path)
         defer { read?.end() }
         try stream(path, limit: limit, body)
+    }
+}
+
+extension Mount {
+    /// When documents may be read. Of the unsafe kinds, only cifs allows an idle read, because only
+    /// there can Byline make sure that the server closes the file promptly.
+    package var access: Document.Access {
+        isSafeToRead ? .always : kind == .cifs ? .whenIdle : .never
     }
 }

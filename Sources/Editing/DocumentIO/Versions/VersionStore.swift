@@ -10,28 +10,6 @@ internal import Glibc
 /// a save that was made without a lock or a marker ends in `-free`. A copy's execute bits record
 /// the ``Readers`` of its file.
 public struct VersionStore: Sendable {
-    /// How much is kept.
-    public struct Limits: Codable, Hashable, Sendable {
-        /// Days until a version is deleted.
-        public var days = BylineClient.Limits.versionDays
-        /// The size of all versions together, in MiB.
-        public var totalMiB = 1_024
-        /// The size of the largest file that is copied, in MiB.
-        public var fileMiB = 50
-        /// Nil in the settings of releases before 0.22.0, which also stored a default of ``days``.
-        private var areDaysChosen: Bool? = true
-
-        public init() {}
-
-        /// Replaces the default of 14 days, which was stored whenever she changed another limit.
-        mutating func migrate() {
-            let usual = Limits()
-            let hasOtherChange = totalMiB != usual.totalMiB || fileMiB != usual.fileMiB
-            if areDaysChosen == nil, days == 14, hasOtherChange { days = usual.days }
-            areDaysChosen = true
-        }
-    }
-
     public struct Version: Encodable, Hashable, Sendable {
         /// Its revision, by which `byline restore` names it.
         public let revision: String
@@ -59,13 +37,13 @@ public struct VersionStore: Sendable {
     let objects: String
     private let articles: String
     let conflicts: ConflictStore
-    package var limits: Limits
+    package var limits: VersionLimits
 
-    public init(in home: String, limits: Limits? = nil) {
+    public init(in home: String, limits: VersionLimits? = nil) {
         objects = Path.join(home, "versions/objects")
         articles = Path.join(home, "versions/articles")
         conflicts = ConflictStore(in: home)
-        self.limits = limits ?? Limits()
+        self.limits = limits ?? VersionLimits()
     }
 
     /// An article's versions, the oldest first.
@@ -285,11 +263,6 @@ extension Timestamp {
     func days(until later: Timestamp) -> Double {
         max(Double(later.milliseconds - milliseconds), 0) / 86_400_000
     }
-}
-
-extension String {
-    /// 32 hexadecimal digits that every process derives alike, for a file's name or a session's id.
-    package var shortHash: String { SHA256.hash(data: Array(utf8)).prefix(16).hexadecimal }
 }
 
 extension [UInt8] {

@@ -34,7 +34,7 @@ package struct WatchedFolders {
     @discardableResult
     package func add(
         _ request: FolderRequest, among members: [Presence],
-        configure: (inout FolderSettings.Entry, inout VersionStore.Limits?) -> Void = { _, _ in }
+        configure: (inout FolderSettings.Entry, inout VersionLimits?) -> Void = { _, _ in }
     ) throws -> (steps: [String], warnings: [String]) {
         let setup = try FolderSetup(in: home, among: members)
         let root = Path.resolved(request.path)

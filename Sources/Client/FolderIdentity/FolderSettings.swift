@@ -1,5 +1,4 @@
 public import BylineClient
-internal import Documents
 internal import FoundationEssentials
 internal import Glibc
 
@@ -49,7 +48,7 @@ public struct FolderSettings: Codable, Hashable, Sendable {
 
     public private(set) var folders: [Entry] = []
     /// How many versions are kept; nil for the defaults.
-    public var versions: VersionStore.Limits?
+    public var versions: VersionLimits?
 
     /// Reads a home's settings; they are empty if it has none.
     public static func load(from home: HomeLocation) throws(FolderError) -> FolderSettings {

@@ -1,5 +1,3 @@
-package import Documents
-
 /// A file in a folder. It need not exist.
 public struct FolderFile: Hashable, Sendable {
     public let folder: Folder

@@ -1,5 +1,4 @@
 internal import BylineClient
-internal import Documents
 internal import FoundationEssentials
 
 /// Byline's extension for LibreOffice.

@@ -1,5 +1,3 @@
-package import Documents
-
 /// The file system that holds a path, as the kernel's table of mounts shows it. Finding it never
 /// contacts a server.
 package struct Mount: Hashable, Sendable {
@@ -28,11 +26,6 @@ package struct Mount: Hashable, Sendable {
     package var isOnNetwork: Bool { kind != .local }
     /// Whether a document or a marker can be opened at any time.
     package var isSafeToRead: Bool { kind <= .safeNetwork }
-    /// When documents may be read. Of the unsafe kinds, only cifs allows an idle read, because only
-    /// there can Byline make sure that the server closes the file promptly.
-    package var access: Document.Access {
-        isSafeToRead ? .always : kind == .cifs ? .whenIdle : .never
-    }
 
     package init() {}
 }

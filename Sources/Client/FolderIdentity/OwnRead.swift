@@ -1,5 +1,4 @@
 package import BylineClient
-internal import Documents
 internal import Glibc
 internal import Synchronization
 

@@ -1,5 +1,4 @@
 package import BylineClient
-internal import Documents
 
 /// A command's argument that names no existing file, and the articles that it may have meant.
 ///

@@ -1,5 +1,3 @@
-package import Documents
-
 /// Looks files up in the recent listings of their directories, if they are on a network.
 ///
 /// There, `lstat` alone can answer from the cache for a file that has gone, and finds a name in
@@ -37,7 +35,7 @@ package final class Listings {
 
     private func isUsable(_ listing: Listing, for name: String) -> Bool {
         let isKnown = listing.cachedMetadata[name] != nil || !listing.names.contains(name)
-        return .now < listing.expiry && (isKnown || .now < listing.made + DocumentLimits.settle)
+        return .now < listing.expiry && (isKnown || .now < listing.made + FileMetadata.settle)
     }
 
     private func list(_ directory: String) {
@@ -46,7 +44,7 @@ package final class Listings {
         let entries = try? Files.list(directory).entries
         let pause = start.duration(to: .now) * FolderLimits.pollFactor * max(directories.count, 1)
         let expiry =
-            ContinuousClock.now + min(max(pause, DocumentLimits.settle), FolderLimits.listing)
+            ContinuousClock.now + min(max(pause, FileMetadata.settle), FolderLimits.listing)
         guard entries != nil || Files.isMissing(directory) else {
             // Keep the old listing: a server's error does not mean that the files are gone.
             directories[directory]?.expiry = expiry

@@ -1,19 +1,7 @@
-/// The size limits and timeouts for folders, each with its reason.
-package enum FolderLimits {
+/// The limits of the watcher and of the other programs for documents.
+extension FolderLimits {
     /// The directories in which `byline folder add` looks for a folder inside the new one.
     package static let searchedDirectories = 2_000
-    /// The files and directories among which a command looks for the file that was meant.
-    static let searchedEntries = 30_000
-    /// How long that search may take. A hint is not worth a wait.
-    static let hintSearch = Duration.milliseconds(500)
-    /// The maximum number of folders on one machine, which is as many as a member may announce.
-    package static let folders = 16
-    /// The maximum bytes in a folder's name. Most of an article's id is left for the path.
-    package static let nameBytes = 64
-    /// The maximum bytes read from a marker or `.byline`: enough for Vim's header, the longest.
-    package static let markerBytes = 4_096
-    /// The maximum bytes read from a settings file or an ignore list.
-    package static let settingsBytes = 1_024 * 1_024
     /// How long a copied file is spared by pruning, so that its process can make it a version.
     static let captureGrace = Duration.seconds(60)
     /// After a larger version is kept, the store is pruned at once.
@@ -60,17 +48,11 @@ package enum FolderLimits {
     package static let ignoreRules = Duration.seconds(10)
     /// How long git may take. The watcher waits for it, and then judges without its answer.
     package static let gitAnswer = Duration.seconds(3)
-    /// The longest that a directory's listing is used, however slow the server is.
-    package static let listing = Duration.seconds(5)
     /// How long a watcher that is stopped goes on reporting saves and closed documents.
     package static let lastPasses = Duration.milliseconds(2_500)
-    /// A listing that nobody has renewed in this time is dropped.
-    package static let unusedListing = Duration.seconds(600)
     /// A planted marker is dated this long before its lock, which allows for different clocks.
     package static let backdating = Duration.seconds(600)
 
-    /// Polling pauses for this many times its own duration, which bounds its share of a core.
-    package static let pollFactor = 20
     /// How long the daemon may be away before the editor is told. A restart, an upgrade and a login
     /// take less.
     package static let daemonAbsence = Duration.seconds(30)

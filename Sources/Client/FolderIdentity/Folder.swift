@@ -1,6 +1,5 @@
 internal import BylineClient
 internal import Crypto
-internal import Documents
 
 /// A directory whose file `.byline` names it. Its files are articles.
 public struct Folder: Hashable, Sendable {
@@ -14,7 +13,7 @@ public struct Folder: Hashable, Sendable {
     /// Whether its file system finds a name in any letter case, as SMB and FAT do.
     package let ignoresCase: Bool
     /// In another git worktree: the directory that has the folder's `.byline`.
-    var mainRoot: String?
+    package var mainRoot: String?
 
     package init(root: String, name: String, ignoresCase: Bool = false) {
         self.root = root

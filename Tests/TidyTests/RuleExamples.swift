@@ -24,6 +24,9 @@ extension RuleTests {
             bad: ["internal import Newsroom"],
             good: ["internal import FoundationEssentials", "internal import Vocabulary"]),
         Example(
+            .imports, "Sources/Daemon/Doctor/Probe.swift", bad: ["import DocumentIO"],
+            good: ["import FolderIdentity"]),
+        Example(
             .imports, "Sources/Daemon/LocalAPI/Route.swift", bad: ["import Newsroom"],
             good: ["public import BylineClient", "import NIOHTTP1"]),
         Example(

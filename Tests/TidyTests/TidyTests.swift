@@ -27,6 +27,10 @@ import Testing
         let targets = Set(try Repository.files().filter { $0.isSource }.compactMap(\.target))
         #expect(targets.isSuperset(of: Arrows.pure.keys))
         #expect(targets.isSuperset(of: Arrows.forbidden.flatMap(\.targets)))
+        let editing = try Repository.files().filter {
+            $0.isSwift && $0.path.hasPrefix("Sources/Editing/")
+        }
+        #expect(Set(editing.compactMap(\.target)) == Arrows.editing)
         #expect(try Repository.files().contains { $0.isDeterministic && !$0.isPure })
     }
 }

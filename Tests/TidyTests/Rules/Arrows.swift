@@ -18,7 +18,7 @@ enum Arrows {
         (
             [
                 "byline", "BylineClient", "DocumentIO", "Folders", "LanguageServer", "Agents",
-                "JSONRPC",
+                "JSONRPC", "FolderIdentity",
             ], core.union(["Node", "NewsroomAPI", "LocalAPI", "Storage", "Transport", "Wire"]),
             "a client knows only the local API, and the core would slow its start by a third"
         ),
@@ -33,6 +33,23 @@ enum Arrows {
         (["Wire", "Transport"], ["Storage", "Transport", "Wire"], "each has one job"),
         (["Simulator"], ["Node", "Storage", "Transport"], "a seed must determine the run"),
     ]
+
+    /// The groups of the main path, which a reader understands without Editing.
+    private static let mainPath = ["Core", "Daemon", "Client", "Web", "Languages", "Support"]
+        .map { "Sources/\($0)/" }
+
+    /// The parts of the CLI that may use Editing.
+    private static let usersOfEditing = ["DocumentCommands/", "Overview.swift"]
+        .map { "Sources/Client/byline/" + $0 }
+
+    static let editing: Set<String> = [
+        "Agents", "DocumentIO", "Documents", "EditorActions", "Folders", "JSONRPC",
+        "LanguageServer",
+    ]
+
+    static func isOnMainPath(_ path: String) -> Bool {
+        mainPath.contains(where: path.hasPrefix) && !usersOfEditing.contains(where: path.hasPrefix)
+    }
 
     /// The module that a line of code imports.
     static func imported(by line: Substring) -> String? {
@@ -63,6 +80,11 @@ extension Rule {
             return file.finding(
                 index, "\(target) is part of the pure core and imports \(module)",
                 instead: "do it outside the core, and pass the result in an action")
+        }
+        if Arrows.editing.contains(module), Arrows.isOnMainPath(file.path) {
+            return file.finding(
+                index, "\(target) is on the main path and imports \(module) of Editing",
+                instead: "move the code to the CLI's DocumentCommands, or what it needs to Support")
         }
         return Arrows.forbidden.first { $0.targets.contains(target) && $0.modules.contains(module) }
             .map {

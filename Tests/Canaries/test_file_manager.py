@@ -8,7 +8,7 @@ import unittest
 from canary import Canary
 from harness import ROOT, STORY, start
 
-FEED = ROOT / "Sources/Extensions/FileManager/byline/lock_feed.py"
+FEED = ROOT / "Sources/Editing/Extensions/FileManager/byline/lock_feed.py"
 sys.path.append(str(FEED.parent))
 
 from badges import DOUBTFUL, HELD, Newsroom, badge, request_of  # noqa: E402

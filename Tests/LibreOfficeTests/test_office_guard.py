@@ -8,7 +8,7 @@ import sys
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.append(str(ROOT / "Sources/Extensions/LibreOffice/pythonpath"))
+sys.path.append(str(ROOT / "Sources/Editing/Extensions/LibreOffice/pythonpath"))
 
 
 @unittest.skipUnless(importlib.util.find_spec("uno"), "needs python3-uno")

@@ -9,7 +9,7 @@ import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import vm from "node:vm";
 
-const SOURCES = fileURLToPath(new URL("../../Sources/Extensions/VSCode", import.meta.url));
+const SOURCES = fileURLToPath(new URL("../../Sources/Editing/Extensions/VSCode", import.meta.url));
 
 export const settled = () => new Promise(setImmediate);
 

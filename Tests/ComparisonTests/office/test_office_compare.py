@@ -234,7 +234,7 @@ class OfficeCompareTests(unittest.TestCase):
             return odt(paragraphs(*lead, f"The council {verb} the {link} of {DATE}.{footnote(source)}"))
 
         self.use_gtk()
-        shutil.copytree(TESTS.parent / "Sources/Extensions/LibreOffice", self.home / "extensions/byline")
+        shutil.copytree(TESTS.parent / "Sources/Editing/Extensions/LibreOffice", self.home / "extensions/byline")
         self.screen.environment["BUNDLED_EXTENSIONS"] = (self.home / "extensions").as_uri()
         lines = self.opens(text("approves", "minutes"), text("rejects", "rumour", "News"), MAY_USE, USED)
         self.assertRegex(lines[0], r"not fully marked: footnotes, link targets\. .* has Ada's text")

@@ -23,7 +23,7 @@ class Files:
     def __init__(self, screen, directory):
         self.screen = screen
         extensions = screen.home / ".local/share/nautilus-python/extensions"
-        shutil.copytree(ROOT / "Sources/Extensions/FileManager", extensions)
+        shutil.copytree(ROOT / "Sources/Editing/Extensions/FileManager", extensions)
         shutil.copy(pathlib.Path(__file__).with_name("file_manager_probe.py"), extensions)
         screen.write(".config/glib-2.0/settings/keyfile", SETTINGS)
         self.process = screen.start("nautilus", directory)

@@ -91,7 +91,7 @@ class Desktop:
 
     def _install_extensions(self):
         byline, probe = (self.machine.scratch / "extensions" / name for name in ("byline", "probe"))
-        shutil.copytree(ROOT / "Sources/Extensions/LibreOffice", byline)
+        shutil.copytree(ROOT / "Sources/Editing/Extensions/LibreOffice", byline)
         (probe / "META-INF").mkdir(parents=True)
         shutil.copy(pathlib.Path(__file__).with_name("office_probe.py"), probe / "component.py")
         for name in ("META-INF/manifest.xml", "description.xml", "Jobs.xcu"):

@@ -47,20 +47,22 @@ let tls: Target.Dependency = .product(name: "NIOSSL", package: "swift-nio-ssl")
 
 func name(of path: String) -> String { String(path.split(separator: "/").last ?? "") }
 
-/// A Swift module at a path below Sources, named like its folder.
+/// A Swift module at a path below `top`, named like its folder.
 func module(
-    _ path: String, named other: String? = nil, on dependencies: [Target.Dependency] = [],
+    _ path: String, below top: String = "Sources", named other: String? = nil,
+    on dependencies: [Target.Dependency] = [],
     exclude: [String] = [], plugins: [Target.PluginUsage] = []
 ) -> Target {
     .target(
         name: other ?? name(of: path), dependencies: withExports(dependencies),
-        path: "Sources/" + path,
-        exclude: exclude, swiftSettings: strict, plugins: plugins)
+        path: top + "/" + path, exclude: exclude, swiftSettings: strict, plugins: plugins)
 }
 
-func program(_ path: String, on dependencies: [Target.Dependency]) -> Target {
+func program(_ path: String, below top: String = "Sources", on dependencies: [Target.Dependency])
+    -> Target
+{
     .executableTarget(
-        name: name(of: path), dependencies: withExports(dependencies), path: "Sources/" + path,
+        name: name(of: path), dependencies: withExports(dependencies), path: top + "/" + path,
         swiftSettings: strict)
 }
 
@@ -238,16 +240,16 @@ let editing: [Target] = [
 
 let simulation: [Target] = [
     module(
-        "Simulation/Simulator",
+        "Simulation/Simulator", below: "Tests",
         on: [
             "Newsroom", "Redux", "Replication", "Wire",
             .product(name: "HeapModule", package: "swift-collections"),
         ]),
     module(
-        "Simulation/DocumentSimulator",
+        "Simulation/DocumentSimulator", below: "Tests",
         on: ["BylineClient", "Documents", "Newsroom", "NewsroomAPI", "Replication", "Simulator"]),
     program(
-        "Simulation/simulate",
+        "Simulation/simulate", below: "Tests",
         on: [
             "DocumentSimulator", "Newsroom", "Simulator", "StandardStreams", "SystemCalls",
             argumentParser, system,

@@ -3,7 +3,7 @@ extension RuleTests {
 
     private static let reducer = "Sources/Core/Newsroom/Reducer.swift"
     private static let shell = "Sources/Daemon/Transport/Link.swift"
-    private static let simulator = "Sources/Simulation/Simulator/World/Host.swift"
+    private static let simulator = "Tests/Simulation/Simulator/World/Host.swift"
 
     private static let walls: [Example] = [
         Example(

@@ -34,8 +34,15 @@ struct SourceFile: Sendable {
         return parts.count > depth + 1 ? String(parts[depth]) : nil
     }
 
-    var isSource: Bool { path.hasPrefix("Sources/") }
-    var isTest: Bool { path.hasPrefix("Tests/") }
+    /// Whether it belongs to the simulators, which follow the rules for sources.
+    var isSimulator: Bool {
+        ["Simulator", "DocumentSimulator", "simulate"].contains {
+            path.hasPrefix("Tests/Simulation/\($0)/")
+        }
+    }
+
+    var isSource: Bool { path.hasPrefix("Sources/") || isSimulator }
+    var isTest: Bool { path.hasPrefix("Tests/") && !isSimulator }
 
     /// A fast check of whether the code may contain `word`, a name with optional punctuation,
     /// before each line is searched.

@@ -61,9 +61,7 @@ enum DeadCode {
     }
 
     /// Whether the file belongs to the tests or the simulator.
-    private static func isTool(_ file: SourceFile) -> Bool {
-        file.isTest || file.target?.hasSuffix("Simulator") == true || file.target == "simulate"
-    }
+    private static func isTool(_ file: SourceFile) -> Bool { file.isTest || file.isSimulator }
 
     /// Whether the declaration is reached without its name appearing in our code: from another
     /// package, the linker, a superclass or a raw value.

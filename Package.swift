@@ -108,11 +108,12 @@ func systemLibrary(_ name: String, _ pkgConfig: String, from package: String) ->
 }
 
 /// Tests run once: optimising them would take longer.
-func tests(_ name: String, on dependencies: [Target.Dependency] = [], exclude: [String] = [])
+func tests(_ path: String, on dependencies: [Target.Dependency] = [], exclude: [String] = [])
     -> Target
 {
     .testTarget(
-        name: name, dependencies: withExports(dependencies), exclude: exclude,
+        name: name(of: path), dependencies: withExports(dependencies), path: "Tests/" + path,
+        exclude: exclude,
         swiftSettings: strict + [.unsafeFlags(["-Onone"], .when(configuration: .release))])
 }
 
@@ -283,58 +284,65 @@ let support: [Target] = [
 let apiSupport: [Target.Dependency] = ["APITestSupport", "BylineClient", "TestSupport"]
 
 let testTargets: [Target] = [
-    .target(name: "CSerialTests", path: "Tests/CSerialTests", publicHeadersPath: "."),
+    .target(name: "CSerialTests", path: "Tests/Support/CSerialTests", publicHeadersPath: "."),
     .target(
         name: "TestSupport", dependencies: subprocess + ["CDBus", "CSerialTests"],
-        path: "Tests/TestSupport", exclude: ["lib_Testing_Foundation.so"], swiftSettings: strict,
-        linkerSettings: [.unsafeFlags(["-L", Context.packageDirectory + "/Tests/TestSupport"])]),
+        path: "Tests/Support/TestSupport", exclude: ["lib_Testing_Foundation.so"],
+        swiftSettings: strict,
+        linkerSettings: [
+            .unsafeFlags(["-L", Context.packageDirectory + "/Tests/Support/TestSupport"])
+        ]),
     .target(
         name: "APITestSupport",
         dependencies: nio + ["BylineClient", "LocalAPI", "TestSupport", logging, lifecycle],
-        path: "Tests/APITestSupport", swiftSettings: strict),
-    tests("LanguagesTests", on: ["BylineClient", "Languages"]),
-    tests("ReduxTests", on: ["Redux"]),
-    tests("VocabularyTests", on: ["BylineClient", "QRCodes", "TestSupport", "Vocabulary"]),
-    tests("ReplicationTests", on: ["Newsroom", "Replication", "TestSupport"]),
-    tests("NewsroomTests", on: ["Newsroom", "Redux", "Replication", "TestSupport", "Wire"]),
-    tests("WireTests", on: ["Newsroom", "Replication", "TestSupport", "Wire", crypto]),
-    tests("PairingTests", on: ["BylineClient", "Pairing", "Vocabulary"]),
-    tests("DiscoveryTests", on: ["Discovery", "TestSupport", logging]),
+        path: "Tests/Support/APITestSupport", swiftSettings: strict),
+    tests("Client/LanguagesTests", on: ["BylineClient", "Languages"]),
+    tests("Core/ReduxTests", on: ["Redux"]),
+    tests("Core/VocabularyTests", on: ["BylineClient", "QRCodes", "TestSupport", "Vocabulary"]),
+    tests("Core/ReplicationTests", on: ["Newsroom", "Replication", "TestSupport"]),
+    tests("Core/NewsroomTests", on: ["Newsroom", "Redux", "Replication", "TestSupport", "Wire"]),
+    tests("Daemon/WireTests", on: ["Newsroom", "Replication", "TestSupport", "Wire", crypto]),
+    tests("Daemon/PairingTests", on: ["BylineClient", "Pairing", "Vocabulary"]),
+    tests("Daemon/DiscoveryTests", on: ["Discovery", "TestSupport", logging]),
     tests(
-        "TransportTests",
+        "Daemon/TransportTests",
         on: nio + ["Newsroom", "Replication", "TestSupport", "Transport", logging, crypto, tls]),
-    tests("StorageTests", on: ["Newsroom", "Replication", "Storage", "TestSupport", "Wire", grdb]),
-    tests("LocalAPITests", on: nio + apiSupport + ["LocalAPI", "Web", logging]),
-    tests("ClientTests", on: apiSupport + ["Newsroom", "PrivateFiles", "Replication"]),
-    tests("CommandTests", on: ["BylineClient", "byline", argumentParser]),
-    tests("ManualTests", on: apiSupport),
-    tests("WebTests", on: ["TestSupport", "Web"], exclude: ["redux"]),
-    tests("SeatsTests", on: ["BylineClient", "Seats", logging]),
-    tests("HooksTests", on: ["BylineClient", "Hooks", "TestSupport", logging]),
-    tests("NotificationsTests", on: ["BylineClient", "Notifications", "TestSupport", logging]),
     tests(
-        "FoldersTests",
+        "Daemon/StorageTests",
+        on: ["Newsroom", "Replication", "Storage", "TestSupport", "Wire", grdb]),
+    tests("Daemon/LocalAPITests", on: nio + apiSupport + ["LocalAPI", "Web", logging]),
+    tests("Client/ClientTests", on: apiSupport + ["Newsroom", "PrivateFiles", "Replication"]),
+    tests("Client/CommandTests", on: ["BylineClient", "byline", argumentParser]),
+    tests("Tidy/ManualTests", on: apiSupport),
+    tests("Web/WebTests", on: ["TestSupport", "Web"], exclude: ["redux"]),
+    tests("Daemon/SeatsTests", on: ["BylineClient", "Seats", logging]),
+    tests("Daemon/HooksTests", on: ["BylineClient", "Hooks", "TestSupport", logging]),
+    tests(
+        "Daemon/NotificationsTests", on: ["BylineClient", "Notifications", "TestSupport", logging]),
+    tests(
+        "Editing/FoldersTests",
         on: [
             "Agents", "BylineClient", "DocumentIO", "Documents", "EditorActions", "Folders",
             "TestSupport",
         ]),
     tests(
-        "LanguageServerTests",
+        "Editing/LanguageServerTests",
         on: ["Documents", "JSONRPC", "LanguageServer", "Newsroom", "TestSupport"]),
-    tests("LogindTests", on: ["Logind", "TestSupport", logging]),
-    tests("DoctorTests", on: ["BylineClient", "Doctor", "Newsroom", "TimeLimits", "Transport"]),
+    tests("Daemon/LogindTests", on: ["Logind", "TestSupport", logging]),
     tests(
-        "BylinedTests",
+        "Daemon/DoctorTests", on: ["BylineClient", "Doctor", "Newsroom", "TimeLimits", "Transport"]),
+    tests(
+        "Daemon/BylinedTests",
         on: [
             "BylineClient", "LocalAPI", "Newsroom", "NewsroomAPI", "Replication", "Simulator",
             "bylined", argumentParser,
         ], exclude: ["wording.txt"]),
     tests(
-        "ReleaseTests",
+        "Releases/ReleaseTests",
         on: ["Newsroom", "Redux", "Replication", "Storage", "TestSupport", "Wire", grdb, protobuf]),
-    tests("TidyTests", on: ["TestSupport"]),
+    tests("Tidy/TidyTests", on: ["TestSupport"]),
     tests(
-        "DaemonTests",
+        "Daemon/DaemonTests",
         on: nio + [
             "Agents", "BylineClient", "DocumentIO", "Documents", "EditorActions", "Folders",
             "Hooks", "JSONRPC", "LanguageServer", "LocalAPI", "Newsroom", "NewsroomAPI", "Node",
@@ -343,10 +351,11 @@ let testTargets: [Target] = [
             lifecycle,
         ]),
     tests(
-        "DocumentsTests", on: ["BylineClient", "DocumentSimulator", "Documents", "TestSupport"],
+        "Editing/DocumentsTests",
+        on: ["BylineClient", "DocumentSimulator", "Documents", "TestSupport"],
         exclude: ["file-events.txt"]),
     tests(
-        "SimulatorTests",
+        "Simulation/SimulatorTests",
         on: [
             "Newsroom", "Redux", "Replication", "Simulator", "Storage", "TestSupport", "Wire",
             "simulate",
@@ -356,7 +365,7 @@ let testTargets: [Target] = [
 /// The lab takes hours in a debug build. The test build asks for it.
 let slowTests: [Target] = [
     tests(
-        "LabTests", on: ["TestSupport"],
+        "System/LabTests", on: ["TestSupport"],
         exclude: ["cms", "editors", "firefox.py", "integrations", "node", "redux", "rogue"])
 ]
 let wantsSlowTests = Context.environment["BYLINE_SLOW_TESTS"] != nil
@@ -368,7 +377,7 @@ let fuzzer: Target = .executableTarget(
             "Agents", "BylineClient", "Discovery", "DocumentIO", "Documents", "Hooks", "JSONRPC",
             "LocalAPI", "Newsroom", "NewsroomAPI", "Node", "Pairing", "Redux", "Replication",
             "Seats", "Storage", "Transport", "Wire", logging,
-        ]), path: "Tests/Fuzzer", swiftSettings: instrumentation,
+        ]), path: "Tests/Simulation/Fuzzer", swiftSettings: instrumentation,
     linkerSettings: [.unsafeFlags(["-sanitize=fuzzer"])])
 
 let package = Package(

@@ -2,7 +2,7 @@
 
     python comparison.py TARGET CORPUS_DIRECTORY [libFuzzer options]
 
-Without arguments, it lists the targets. An empty corpus is seeded from Tests/ComparisonTests. An input
+Without arguments, it lists the targets. An empty corpus is seeded from Tests/Editing/ComparisonTests. An input
 is two or three texts with a separator between them. Any exception but a `Failure` is a fault.
 """
 
@@ -113,7 +113,7 @@ def main(target: str = "", corpus: str = "", *options: str) -> None:
     if target not in TARGETS or not corpus:
         sys.exit(__doc__)
     sys.dont_write_bytecode = True
-    sys.path[:0] = [str(ROOT / "Sources/Editing/Comparison"), str(ROOT / "Tests/ComparisonTests")]
+    sys.path[:0] = [str(ROOT / "Sources/Editing/Comparison"), str(ROOT / "Tests/Editing/ComparisonTests")]
     atheris = importlib.import_module("atheris")
     with atheris.instrument_imports(include=["byline_comparison"]):
         product("merge.command")

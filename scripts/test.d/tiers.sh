@@ -43,10 +43,10 @@ mostly_waits() {
 
 has_timed_tests() {
     is_among "${1#*/}" DiscoveryTests TransportTests Upgrades \
-        || grep -rqsE --include='*.swift' '(^|[ (])\.timed\b' "Tests/$1"
+        || grep -rqsE --include='*.swift' '(^|[ (])\.timed\b' Tests/*/"$1"
 }
 
-all_subjects() { find "${root:?}/Tests/LabTests" -mindepth 2 -name '*Tests.swift' -printf '%P\n' | cut -d/ -f1 | sort -u; }
+all_subjects() { find "${root:?}/Tests/System/LabTests" -mindepth 2 -name '*Tests.swift' -printf '%P\n' | cut -d/ -f1 | sort -u; }
 
 # subject_named WORD: prints the subject with this name in any letter case.
 subject_named() {
@@ -58,7 +58,7 @@ subject_of() {
     local subject=
     case $1 in
         LabTests.*)
-            subject=$(grep -lE "^(    )?(@Suite.* )?struct ${1##*[./]}\b" Tests/LabTests/*/*Tests.swift \
+            subject=$(grep -lE "^(    )?(@Suite.* )?struct ${1##*[./]}\b" Tests/System/LabTests/*/*Tests.swift \
                 | awk -F / 'NR == 1 { print $3 }') || true
             ;;
         DiscoveryTests | TransportTests | WireTests) subject=Network ;;

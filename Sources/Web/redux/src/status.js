@@ -1,5 +1,5 @@
 // An article's status, as every window shows it. HolderState.swift and badges.py have the same table, and
-// Tests/Situations tests all three.
+// Tests/Support/Situations tests all three.
 
 import { translatedCause } from "./errors.js";
 import { asSentence, dateAndTime, joinSentences, t } from "./language.js";

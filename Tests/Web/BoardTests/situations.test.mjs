@@ -1,0 +1,75 @@
+// What the board says and offers about a colleague's lock, for snapshots of real daemons.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ada, arrival, article, lockChange, pendingClaim, sliceIn, snapshots } from "../../Support/Situations/snapshots.mjs";
+import { board, load, selectors } from "./support.mjs";
+
+const { selectBoard, selectRows } = await load(["rows.js", "state.js"]);
+
+const boardIn = (situation, ...events) => board(selectBoard({ byline: sliceIn(situation, ...events) }, selectors));
+
+function assertRow(shown, text, verbs) {
+  const row = selectRows(shown).rows.find((one) => one.article === article);
+  assert.match(row.state, text);
+  assert.deepEqual(row.verbs, [...verbs, "history"]);
+}
+
+const unreachable = /^Grace cannot be reached, and may still be editing; last seen [^;]+$/;
+const table = {
+  allIsWell: [/^Grace, since /, ["ask", "wait", "take"]],
+  crashed: [/^Grace, last seen [^;]+$/, ["wait", "take"]],
+  shutDownUnsaved: [/^Grace, last seen .*; unsaved changes$/, ["take", "wait"]],
+  orphaned: [/^Grace, last seen [^;]+$/, ["claim"]],
+  firstIn: [unreachable, ["wait", "takeAnyway"]],
+  cutOff: [unreachable, ["wait", "takeAnyway"]],
+  minority: [unreachable, ["wait", "takeAnyway"]],
+  justStarted: [/^Grace, not confirmed$/, ["wait", "take"]],
+  removed: [/^Grace, not confirmed$/, []],
+};
+
+for (const situation of Object.keys(snapshots)) {
+  test(`a row follows the table: ${situation}`, () => assertRow(boardIn(situation), ...table[situation]));
+}
+
+test("a row says if an absent holder may have unsaved changes", () => {
+  const change = lockChange("shutDownUnsaved", { changes: { state: "possiblyUnsaved" } });
+  assertRow(boardIn("shutDownUnsaved", change), /; possibly unsaved changes$/, ["take", "wait"]);
+});
+
+test("the row of an unreachable holder keeps her away note", () => {
+  const change = lockChange("firstIn", { away: { note: "lunch" } });
+  assertRow(boardIn("firstIn", change), /may still be editing; last seen .*; away: “lunch”$/, ["wait", "takeAnyway"]);
+});
+
+test("a holder whose lock is not confirmed can be asked only if the daemon is not cut off", () => {
+  assertRow(boardIn("cutOff", arrival("cutOff")), /^Grace, not confirmed$/, ["wait", "take"]);
+  // The request reaches a holder in the same minority.
+  assertRow(boardIn("minority", arrival("minority")), /^Grace, not confirmed$/, ["ask", "wait", "take"]);
+});
+
+test("a pending take-over in a minority says what it will do, and can be withdrawn", () => {
+  const text = /; your claim waits for a majority, and a take-over then gives no time to save$/;
+  assertRow(boardIn("minority", pendingClaim("minority")), text, ["withdraw"]);
+});
+
+test("a pending claim that loses can no longer be withdrawn, but an earlier loss does not end it", () => {
+  const claim = pendingClaim("allIsWell");
+  const pending = { ...claim, lock: { ...claim.lock, claim: `10-${ada.member}` } };
+  const loss = (stamp) => ({ event: "lost", article, notice: `${stamp}-${ada.member}`, lock: snapshots.allIsWell.locks[0] });
+  assertRow(boardIn("allIsWell", pending, loss(10)), /^Grace, since /, ["ask", "wait", "take"]);
+  assertRow(boardIn("allIsWell", pending, loss(9)), /^Grace, since /, ["withdraw"]);
+});
+
+test("a loss offers Take back only until she has held the article again", () => {
+  const [lock] = snapshots.allIsWell.locks;
+  const loss = { event: "lost", article, notice: "6-a", lock, undoUntil: lock.since };
+  const regained = [{ event: "taken", article, lock: { ...lock, holder: ada } }, { event: "released", article }];
+  const deadlines = (...events) => boardIn("allIsWell", loss, ...events).notices.map(({ undoUntil }) => undoUntil);
+  assert.deepEqual([deadlines(), deadlines(...regained)], [[lock.since], [undefined]]);
+});
+
+test("a removed machine offers neither to claim a free article nor to reserve a story", () => {
+  const { rows, mayReserve } = selectRows({ ...boardIn("removed"), documents: ["Articles/ferry.md"], query: "fer" });
+  assert.deepEqual([rows[0].verbs, mayReserve], [["open", "versions", "history"], false]);
+});

@@ -1,0 +1,16 @@
+// A rule of JoinedModule.swift, which joins a module's files into the one that the daemon serves.
+
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { test } from "node:test";
+
+const sources = new URL("../../../../Sources/Web/redux/", import.meta.url);
+
+for (const [entry, folder] of [["byline-redux.js", "src/"], ["socket.js", "socket/"]]) {
+  test(`no two files of ${entry} declare the same name`, () => {
+    const files = [entry, ...readdirSync(new URL(folder, sources)).map((file) => folder + file)];
+    const names = files.flatMap((file) => [...readFileSync(new URL(file, sources), "utf8")
+      .matchAll(/^(?:export )?(?:async )?(?:const|let|class|function\*?) (\w+)/gm)].map((match) => match[1]));
+    assert.deepEqual(names.filter((name, index) => names.indexOf(name) !== index), []);
+  });
+}

@@ -24,7 +24,7 @@ release_suites=(
     OfficeVariants
 )
 
-# The suites that --all runs in scripts/debian13.
+# The suites that --all runs in scripts/release/debian13.
 debian13_suites() { echo OfficeHandover OfficeSafety OfficeVariants OfficeDesktops DesktopPrograms Package; }
 
 # is_among WORD OTHER...

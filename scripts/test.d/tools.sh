@@ -48,7 +48,7 @@ need_packages_of() {
 }
 
 install_release_systems() {
-    scripts/lab firewall --install && scripts/lab guest --install && scripts/debian13 --install
+    scripts/lab firewall --install && scripts/lab guest --install && scripts/release/debian13 --install
 }
 
 # An earlier run may have installed a version that is no longer the newest.
@@ -97,6 +97,6 @@ install_tier_tools() {
     install_tools 'systems for a release' install_release_systems
     install_tools 'oldest libraries' need_conda_packages .build/oldest sqlite=3.37.0 python=3.10
     install_tools 'newest Node' install_newest_node
-    install_tools 'minimal Debian 12' scripts/debian12 --install
-    install_tools 'minimal Debian unstable' scripts/debian-unstable --install
+    install_tools 'minimal Debian 12' scripts/release/debian12 --install
+    install_tools 'minimal Debian unstable' scripts/release/debian-unstable --install
 }

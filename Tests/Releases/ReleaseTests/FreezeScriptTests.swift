@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `scripts/freeze` refuses bad input before it builds or writes anything.
+/// `scripts/release/freeze` refuses bad input before it builds or writes anything.
 @Suite struct FreezeScriptTests {
     @Test("a frozen release is never overwritten")
     func existingRelease() throws {
@@ -18,7 +18,7 @@ import Testing
     @Test(
         "a usage error is explained",
         arguments: [
-            ([], "usage: scripts/freeze NAME"), (["1.0/beta"], "is not a release name"),
+            ([], "usage: scripts/release/freeze NAME"), (["1.0/beta"], "is not a release name"),
             (["1.0.0", "no-such-directory"], "is not a directory"),
         ])
     func wrongUsage(arguments: [String], message: String) throws {
@@ -27,6 +27,6 @@ import Testing
     }
 
     private func freeze(_ arguments: [String]) throws -> Command.Outcome {
-        try Command([Checkout.url("scripts/freeze").path] + arguments).outcome()
+        try Command([Checkout.url("scripts/release/freeze").path] + arguments).outcome()
     }
 }

@@ -64,9 +64,10 @@ import Testing
         }
     }
 
-    @Test("scripts/freeze records the migrations that the daemon applies")
+    @Test("scripts/release/freeze records the migrations that the daemon applies")
     func freezing() throws {
-        let printed = try Command([Checkout.url("scripts/freeze.d/migrations").path]).outcome()
+        let printed = try Command([Checkout.url("scripts/release/freeze.d/migrations").path])
+            .outcome()
         #expect(try printed.decoded(as: [String: [Migration]].self) == Self.current)
         #expect(Schema.migrator.migrations == Schema.migrations.map(\.name))
         #expect(JournalSchema.migrator.migrations == JournalSchema.migrations.map(\.name))

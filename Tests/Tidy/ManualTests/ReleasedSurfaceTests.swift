@@ -3,10 +3,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Runs `scripts/check-surface`: what the last release offered to programs is still there.
+/// Runs `scripts/release/check-surface`: what the last release offered to programs is still there.
 @Suite(.long, .timeLimit(.minutes(5))) struct ReleasedSurfaceTests {
     private static let script = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-        .appendingPathComponent("../../../scripts/check-surface").standardized.path
+        .appendingPathComponent("../../../scripts/release/check-surface").standardized.path
 
     private static let parts =
         ["commands", "api", "swift"] + (NodeJS.runsTests() ? ["javascript"] : [])

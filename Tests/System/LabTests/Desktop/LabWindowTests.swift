@@ -69,7 +69,7 @@ extension LabSuite {
         .enabled(
             if: FileManager.default.fileExists(
                 atPath: "/usr/lib/libreoffice/program/libvclplug_kf6lo.so"),
-            "needs scripts/debian13"))
+            "needs scripts/release/debian13"))
     struct OfficeDesktops {
         @Test(arguments: ["under_wayland", "under_kde"])
         func `under Wayland and KDE, a hand-over loses no unsaved text`(scenario: String)

@@ -1,7 +1,7 @@
 """Ada's notifications in a real GNOME Shell and a real Plasma, with their default settings.
 
 The scenario reads the screen as a screen reader does, and clicks with the pointer. The log has the
-notifications' traffic on the bus. Needs scripts/debian13.
+notifications' traffic on the bus. Needs scripts/release/debian13.
 """
 
 import json

@@ -1,6 +1,6 @@
 """Freezes the surface of a build, or checks a build against frozen surfaces.
 
-scripts/freeze-surface and scripts/check-surface run this file, and describe its arguments.
+scripts/release/freeze-surface and scripts/release/check-surface run this file, and describe its arguments.
 """
 
 import argparse
@@ -68,7 +68,7 @@ def check(releases: Path, parts: list[str], tree: Path, build: Path) -> bool:
     """Prints the result for each part of each release. Returns whether all of them are kept."""
     files = [(part, file) for part in parts for file in sorted(releases.glob(f"*/{FILES[part]}"))]
     if not files:
-        raise facts.SurfaceError(f"{releases} has no surface files; create them with scripts/freeze-surface")
+        raise facts.SurfaceError(f"{releases} has no surface files; create them with scripts/release/freeze-surface")
     is_kept = True
     for part, file in files:
         gone, excused = missing(part, file, tree, build), exceptions(file.parent, part)

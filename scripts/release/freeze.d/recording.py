@@ -1,4 +1,4 @@
-"""What the scenarios of scripts/freeze share."""
+"""What the scenarios of scripts/release/freeze share."""
 
 import os
 import subprocess
@@ -21,7 +21,7 @@ def editors(count: int) -> Iterator[list[Machine]]:
         with lab_hosts(dict.fromkeys(names, Path(os.environ["BYLINE_BIN"]))) as hosts:
             yield hosts
     except (Failure, subprocess.TimeoutExpired) as error:
-        sys.exit(f"freeze: {error}; fix the cause and run scripts/freeze again")
+        sys.exit(f"freeze: {error}; fix the cause and run scripts/release/freeze again")
 
 
 def show(host: Machine) -> dict[str, Any]:

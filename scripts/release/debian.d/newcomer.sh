@@ -1,9 +1,9 @@
 # shellcheck shell=bash disable=SC2154 # the calling script sets the variables
-# Runs a command as an ordinary user in a minimal Debian, for scripts/debian12 and scripts/debian-unstable.
+# Runs a command as an ordinary user in a minimal Debian, for scripts/release/debian12 and scripts/release/debian-unstable.
 # They set system, suite and swift_packages, define mount_build, and call main.
 
 # shellcheck source-path=SCRIPTDIR
-source "$root/scripts/debian.d/system.sh"
+source "$root/scripts/release/debian.d/system.sh"
 
 as_newcomer=(setpriv --reuid=newcomer --regid=newcomer --init-groups)
 

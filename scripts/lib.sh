@@ -35,7 +35,7 @@ as_root() {
     elif [[ -z ${NONINTERACTIVE:-} ]] && command -v sudo >/dev/null; then
         sudo "$@"
     else
-        die "needs root to install ${missing[*]}: run scripts/$program as root once"
+        die "needs root to install ${missing[*]}: run $0 as root once"
     fi
 }
 

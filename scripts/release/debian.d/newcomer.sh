@@ -57,7 +57,7 @@ main() {
         -*) usage >&2 && exit 64 ;;
         *)
             [[ -e $system$root/.build/lint/python/packages ]] \
-                || die "this checkout has no such Debian system yet: run scripts/$program --install"
+                || die "this checkout has no such Debian system yet: run scripts/release/$program --install"
             exec_isolated "$0" --enter "$@"
             ;;
     esac

@@ -2,7 +2,8 @@ internal import BylineClient
 internal import Documents
 
 /// An editor program with one open document. Its file operations are those that the real program
-/// makes: see Tests/Editing/DocumentsTests/file-events.txt, with which lab tests compare the real programs.
+/// makes: see Tests/Editing/DocumentsTests/file-events.txt, with which lab tests compare the real
+/// programs.
 final class SimulatedProgram {
     private static let reloadTime = Duration.seconds(2)
 

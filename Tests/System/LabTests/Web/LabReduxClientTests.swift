@@ -2,7 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Runs a file of `Tests/System/LabTests/redux` with Node on Ada's host. The file starts her daemon.
+/// Runs a file of `Tests/System/LabTests/redux` with Node on Ada's host. The file starts her
+/// daemon.
 private func runNodeTests(_ file: String, _ arguments: String...) async throws {
     try await Lab.with(hosts: 2) { lab in
         try await lab.found(["Ada", "Grace"])

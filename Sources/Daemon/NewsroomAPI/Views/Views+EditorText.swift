@@ -18,12 +18,6 @@ extension Views {
     /// What a terminal's sentence calls a member.
     func short(_ holder: Holder) -> String { terminalWording(about: "").name(holder) }
 
-    private var names: [Wording.Member] {
-        state.roster.orderedIDs.map {
-            (people.editor($0) ?? "", people.names(of: $0)?.device.description ?? "")
-        }
-    }
-
     /// Returns an event for this editor about an article, with its lock and both of its texts.
     func personal(
         _ name: EventName, of article: ArticleID, _ facts: EventFacts = EventFacts(),

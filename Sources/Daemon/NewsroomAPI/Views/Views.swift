@@ -13,25 +13,30 @@ extension OpenEnum {
 struct Views {
     let state: NewsroomState
     let people: People
+    /// The names of all members, by which a text tells namesakes apart.
+    let names: [Wording.Member]
     /// The files that the folder watcher has found open on machines without Byline.
     let openOutside: [FolderReport.OpenOutside]
 
     init(state: NewsroomState, openOutside: [FolderReport.OpenOutside] = []) {
         self.state = state
         self.openOutside = openOutside
-        people = Self.people(of: state.facts)
+        (people, names) = Self.names(in: state)
     }
 
     /// The members' names, cached by the digest of the facts. Facts rarely change, and every event
     /// names a member.
-    private static let known = Mutex<(digest: Bytes32, people: People)?>(nil)
+    private static let known = Mutex<(digest: Bytes32, names: (People, [Wording.Member]))?>(nil)
 
-    private static func people(of facts: FactSet) -> People {
+    private static func names(in state: NewsroomState) -> (People, [Wording.Member]) {
         known.withLock { known in
-            if let known, known.digest == facts.digest { return known.people }
-            let people = People(facts)
-            known = (facts.digest, people)
-            return people
+            if let known, known.digest == state.facts.digest { return known.names }
+            let people = People(state.facts)
+            let all = state.roster.orderedIDs.map {
+                (people.editor($0) ?? "", people.names(of: $0)?.device.description ?? "")
+            }
+            known = (state.facts.digest, (people, all))
+            return (people, all)
         }
     }
 

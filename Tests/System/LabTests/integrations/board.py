@@ -250,6 +250,15 @@ def texts(ada, grace):
     page.sees("#outcome", "plan.restored-")
     assert next(ada.folder.glob("plan.restored-*")).read_bytes() == document("debates")
 
+    page.choose(PLAN, "versions")
+    page.click("dialog [data-verb=deletion]")
+    page.sees("dialog [data-verb=delete]")
+    page.check("deletion")
+    assert revision("debates") in json.dumps(ada.byline("versions", PLAN))
+    page.click("dialog [data-verb=delete]")
+    page.sees("#outcome", "The versions are deleted")
+    assert revision("debates") not in json.dumps(ada.byline("versions", PLAN))
+
 
 def ask(machine, path, body=None, *options, language=None):
     """Returns the status and the text of a response from the board's port, or from the socket."""
@@ -290,6 +299,8 @@ def limits(ada, _grace):
     routes = [
         ("versions", None),
         ("merge", None),
+        ("deletion", None),
+        ("deletion", {}),
         *((verb, version) for verb in ("open", "diff", "restore", "merge", "compare", "resolve")),
     ]
 

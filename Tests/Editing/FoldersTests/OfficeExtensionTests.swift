@@ -1,6 +1,6 @@
 import Testing
 
-@testable import DocumentIO
+@testable import FolderIdentity
 
 @Suite struct OfficeExtensionTests {
     @Test(arguments: ["lib64/libreoffice", "opt/libreoffice26.8"])

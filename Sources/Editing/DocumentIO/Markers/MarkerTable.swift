@@ -1,4 +1,4 @@
-package import Documents
+internal import Documents
 
 /// A marker as it was last read.
 package struct SeenMarker {

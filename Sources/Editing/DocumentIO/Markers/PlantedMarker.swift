@@ -1,5 +1,5 @@
 package import BylineClient
-package import Documents
+internal import Documents
 internal import Glibc
 
 /// A marker that the watcher writes, so that this editor's program names the holder of a file.

@@ -1,4 +1,4 @@
-package import Documents
+internal import Documents
 internal import Glibc
 
 /// A running process of this user on this machine, as proc(5) shows it.

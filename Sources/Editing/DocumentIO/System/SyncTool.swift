@@ -1,5 +1,5 @@
 internal import BylineClient
-package import Documents
+internal import Documents
 internal import FoundationEssentials
 internal import Glibc
 

@@ -1,4 +1,5 @@
 public import BylineClient
+internal import Documents
 internal import FoundationEssentials
 
 extension Duration {

@@ -1,4 +1,4 @@
-package import Documents
+internal import Documents
 internal import Glibc
 
 /// Who could read a file, from the fewest to the most. A copy of its text records that in its

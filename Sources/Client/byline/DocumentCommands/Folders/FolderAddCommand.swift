@@ -114,7 +114,7 @@ struct FolderAddCommand: AsyncParsableCommand {
         for warning in added.warnings { Output.error("byline: warning: \(warning)") }
     }
 
-    private func limits(from old: VersionLimits?) -> VersionStore.Limits? {
+    private func limits(from old: VersionLimits?) -> VersionLimits? {
         guard keepDays ?? keepMib ?? keepFileMib != nil else { return old }
         var limits = old ?? VersionLimits()
         limits.days = keepDays.map(Int.init) ?? limits.days

@@ -330,7 +330,8 @@ let testTargets: [Target] = [
         on: ["Documents", "JSONRPC", "LanguageServer", "Newsroom", "TestSupport"]),
     tests("Daemon/LogindTests", on: ["Logind", "TestSupport", logging]),
     tests(
-        "Daemon/DoctorTests", on: ["BylineClient", "Doctor", "Newsroom", "TimeLimits", "Transport"]),
+        "Daemon/DoctorTests",
+        on: ["BylineClient", "Doctor", "Newsroom", "TimeLimits", "Transport"]),
     tests(
         "Daemon/BylinedTests",
         on: [

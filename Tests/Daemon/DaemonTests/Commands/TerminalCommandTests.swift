@@ -93,7 +93,7 @@ import Testing
         #expect(text.contains(/Grace is here.\n\d\d:\d\d: Grace would like budget/), "\(text)")
         #expect(text.contains(/\d\d:\d\d: you lost essay: Grace.* took over/), "\(text)")
         #expect(text.contains(/mayor +held +Grace/) && text.contains(/budget +held +you/))
-        #expect(text.contains("The agent linter of Grace would like ferry"), "\(text)")
+        #expect(text.contains(/\d: the agent linter of Grace would like ferry/), "\(text)")
         #expect(try await ada.client.notices().count == 1)
     }
 

@@ -23,7 +23,8 @@ packages_of() {
             Folders) packages_of browser editors && echo bindfs fuse3 rsync ;;
             Interfaces) echo python3-venv nodejs node-redux zsh fish zbar-tools vim ;;
             Members) packages_of browser && echo python3-venv python3-gi xdg-utils ;;
-            Network | Security) packages_of browser ;;
+            Network) packages_of browser && echo wireguard-go wireguard-tools ;;
+            Security) packages_of browser ;;
             Web)
                 packages_of browser windows
                 echo python3-venv firefox-esr python3-websockets nodejs node-{redux,react,react-dom,ws} \

@@ -11,7 +11,9 @@ extension Wording {
         let who = ["name": name(member)]
         return switch code {
         case .cutOff:
-            t("Offline: the hub {name} does not answer, so a colleague may be editing too.", who)
+            t(
+                "Offline: the hub {name} does not answer, so a colleague may be editing too.",
+                ["name": name(of: (member.editor, member.device))])
         case .outdatedMember: t("Byline is too old on the machine of {name}.", who)
         case .unsupportedMember: t("Byline should be updated on the machine of {name}.", who)
         case .deviceOffered: t("The machine of {name} claims to be one of yours.", who)

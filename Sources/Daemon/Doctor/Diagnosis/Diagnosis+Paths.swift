@@ -112,6 +112,8 @@ extension Diagnosis {
 
     /// Returns the configured peers that do not answer, unless a finding explains that.
     func silentPeers(besides findings: [Finding]) -> [Finding] {
+        // The finding `cut-off` names a silent hub.
+        guard seen.view?.status.cutOffReason?.rawValue != "hubSilent" else { return [] }
         let named = Set(findings.flatMap(\.machines))
         let explained = seen.machines.filter { named.contains($0.name) }.compactMap(\.address?.host)
         let isNeeded =

@@ -173,7 +173,9 @@ extension Views {
 
     private var silentHub: String {
         guard let hub = state.peers.silentHub, let member = hub.member else { return "the hub" }
-        return "the hub \(short(holder(member))) at \(hub.endpoint)"
+        let machine = holder(member)
+        let name = terminalWording(about: "").name(of: (machine.editor, machine.device))
+        return "the hub \(name) at \(hub.endpoint)"
     }
 
     /// Returns the next step for an editor whose save is refused.

@@ -59,7 +59,7 @@ subject_of() {
     case $1 in
         LabTests.*)
             subject=$(grep -lE "^(    )?(@Suite.* )?struct ${1##*[./]}\b" Tests/System/LabTests/*/*Tests.swift \
-                | awk -F / 'NR == 1 { print $3 }') || true
+                | awk -F / 'NR == 1 { print $4 }') || true
             ;;
         DiscoveryTests | TransportTests | WireTests) subject=Network ;;
         LanguageServerTests | LogindTests | NotificationsTests) subject=Desktop ;;

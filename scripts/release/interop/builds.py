@@ -10,7 +10,8 @@ from kit import ROOT, Failure
 
 PROGRAMS = ("byline", "bylined")
 CACHE = ROOT / ".build" / "commits"
-SWIFTPM = ["bash", "-c", 'source "$0" && swiftpm "$@"', str(ROOT / "scripts" / "lib.sh")]
+# As the plain build is made. 0.21.0 has no debug build.
+BUILD = ["bash", "-c", 'source "$0" && build_wrapped "$PWD/.build/plain" "$@"', str(ROOT / "scripts/lib.sh")]
 
 
 def resolve(name: str) -> str:
@@ -51,11 +52,11 @@ def of_commit(commit: str) -> Path:
     checkout = CACHE / "checkout"
     export(commit, checkout)
     for program in PROGRAMS:
-        build(f"{program} of {commit[:7]}", [*SWIFTPM, "build", "--quiet", "--product", program], checkout)
+        build(f"{program} of {commit[:7]}", [*BUILD, "--quiet", "--product", program], checkout)
     unfinished = CACHE / "unfinished"
     unfinished.mkdir(exist_ok=True)
     for program in PROGRAMS:
-        shutil.copy(checkout / ".build" / "debug" / program, unfinished)
+        shutil.copy(checkout / ".build/plain/release" / program, unfinished)
     return unfinished.rename(programs)
 
 

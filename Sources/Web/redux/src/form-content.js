@@ -118,6 +118,8 @@ export class ContentWatcher {
     // Menus are outside the form.
     listenWithFrames(page, pressEvents, (event) => this.#press(event), signal);
     listenWithFrames(page, releaseEvents, () => this.#release(), signal);
+    // A list may move an item during its drag, whose end then need not reach the page.
+    listenWithFrames(page, ["dragenter"], () => this.#afterDelay(() => this.compare()), signal);
     // The release of Alt+Tab goes to another window.
     page.defaultView?.addEventListener("blur", () => page.hasFocus() || this.#release(), { signal });
     signal.addEventListener("abort", () => this.forget());
@@ -155,11 +157,16 @@ export class ContentWatcher {
 
   #release() {
     this.#isPointerDown = false;
-    if (!this.#noted) return;
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => {
+    this.#afterDelay(() => {
       this.compare();
       this.forget();
-    }, changeDelay);
+    });
+  }
+
+  /** @param {() => void} step */
+  #afterDelay(step) {
+    if (!this.#noted) return;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(step, changeDelay);
   }
 }

@@ -89,7 +89,7 @@ struct Byline: AsyncParsableCommand {
         var firstError: (any Error)?
         for reading in try arguments.readings() {
             do {
-                let command = try await asyncParseAsRoot(reading)
+                let command = try await parse(reading: reading)
                 for duration in arguments.joinedDurations(in: reading) {
                     Output.error(
                         "byline: read \"\(duration)\" as one duration; to name an article, put it "
@@ -101,6 +101,19 @@ struct Byline: AsyncParsableCommand {
             }
         }
         throw firstError ?? CleanExit.helpRequest()
+    }
+
+    /// Tries the named command by itself first, which spares the parser the whole tree. Errors and
+    /// help need the tree, because they name the command's path.
+    private static func parse(reading words: [String]) async throws -> any ParsableCommand {
+        let named = configuration.subcommands.first { $0.configuration.commandName == words.first }
+        if let named, named.configuration.subcommands.isEmpty,
+            let command = try? named.parseAsRoot(Array(words.dropFirst())),
+            type(of: command) == named
+        {
+            return command
+        }
+        return try await asyncParseAsRoot(words)
     }
 
     /// Parses the arguments and runs the selected command.

@@ -10,7 +10,7 @@ struct TypedArguments {
     static let current = TypedArguments(Array(CommandLine.arguments.dropFirst()))
 
     /// The options that take a duration.
-    private static let durationOptions: Set = [
+    private static let durationOptions = [
         "--expires", "--for", "--idle", "--in", "--quiet-time", "--since", "--timeout",
         "--until", "--wait", "--within", "-w",
     ]

@@ -46,11 +46,13 @@ public enum ArticleName {
     /// Returns the first invisible character: one whose removal would not change how the id looks.
     private static func firstInvisible(in article: String) -> Unicode.Scalar? {
         let scalars = article.unicodeScalars
+        if article.isPrintableASCII {
+            return scalars.first == " " || scalars.last == " " ? " " : nil
+        }
         for end in [scalars.first, scalars.last].compactMap({ $0 })
         where end.properties.isWhitespace || end.properties.isJoinControl {
             return end
         }
-        guard !article.isPrintableASCII else { return nil }
         for character in article {
             let base = character.unicodeScalars.first
             for scalar in character.unicodeScalars

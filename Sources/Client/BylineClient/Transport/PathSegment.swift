@@ -19,7 +19,9 @@ public enum PathSegment {
     /// Decodes a percent-encoded segment. Returns nil if an escape is truncated or not hexadecimal,
     /// if a byte that must be escaped is not, or if the result is not UTF-8.
     public static func decode(_ segment: some StringProtocol) -> String? {
-        segment.utf8.allSatisfy { $0 > 0x20 && $0 < 0x7F } ? decodeLeniently(segment) : nil
+        let text = String(segment)
+        guard text.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else { return nil }
+        return text.utf8.contains(UInt8(ascii: "%")) ? decodeLeniently(text) : text
     }
 
     /// The same, but it lets blanks and other letters through, as in a pasted URI.

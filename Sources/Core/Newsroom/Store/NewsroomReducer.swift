@@ -52,7 +52,7 @@ extension NewsroomState {
         }
         // Before announcing, so an article that this member takes in its turn never appears free.
         locking.processLines(after: timed.action, &out)
-        if peers.sleepAnnounced != nil { locking.markFilesClaimedByHand(&out) }
+        if locking.claims.log.peers.sleepAnnounced != nil { locking.markFilesClaimedByHand(&out) }
         locking.announce(&out)
         log.deliverActions(&out)
         // Last, so that all acks of the action go in one message.
@@ -87,7 +87,7 @@ extension NewsroomState {
         case .moveAnnounced(let isAnnounced): peers.isMoveAnnounced = isAnnounced
         case .sleeping: announceSleep(&out)
         // After a longer sleep, the gap in time has already triggered the resume.
-        case .woke: if peers.sleepAnnounced != nil { resume(after: .zero, &out) }
+        case .woke: if locking.claims.log.peers.sleepAnnounced != nil { resume(after: .zero, &out) }
         case .discovered(let addresses): peers.discovered(addresses, &out)
         case .peersConfigured(let endpoints): peers.configurePeers(endpoints, &out)
         case .written(let write, let records): written(write, records, &out)

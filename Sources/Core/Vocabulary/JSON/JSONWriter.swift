@@ -53,10 +53,15 @@ package final class JSONWriter {
     }
 
     func children(of parent: Int) -> [Int] {
-        sequence(state: nodes[parent].lastChild) { child in
-            defer { child = child.flatMap { self.nodes[$0].previousSibling } }
-            return child
-        }.reversed()
+        var children: [Int] = []
+        children.reserveCapacity(16)
+        var next = nodes[parent].lastChild
+        while let child = next {
+            children.append(child)
+            next = nodes[child].previousSibling
+        }
+        children.reverse()
+        return children
     }
 
     func begin(_ content: Node.Content, at node: Int) { nodes[node].content = content }
@@ -112,10 +117,11 @@ package final class JSONWriter {
 
     /// Returns an object's children, sorted by key. Of those with one key, the newest counts.
     private func members(of node: Int) -> [Int] {
-        var members: [Int] = []
-        for child in children(of: node).sorted(by: { nodes[$0].key < nodes[$1].key }) {
-            if let last = members.last, nodes[last].key == nodes[child].key { members.removeLast() }
-            members.append(child)
+        var members = children(of: node)
+        members.sort { [nodes] in nodes[$0].key < nodes[$1].key }
+        for place in members.indices.dropLast().reversed()
+        where nodes[members[place]].key == nodes[members[place + 1]].key {
+            members.remove(at: place)
         }
         return members
     }

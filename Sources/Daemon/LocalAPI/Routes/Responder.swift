@@ -16,13 +16,12 @@ struct Responder: Sendable {
     /// synchronously.
     func respond(to request: Request, _ write: @escaping (Response) -> Void) {
         let segments = Route.segments(of: request.path)
-        var matches: [Match] = []
-        for route in api.routes {
-            guard let segment = route.match(segments), gate.serves(route) else { continue }
-            matches.append((route, segment))
+        let matches = (api.routesByLength[segments.count] ?? []).compactMap { route -> Match? in
+            guard let segment = route.match(segments), gate.serves(route) else { return nil }
+            return (route, segment)
         }
         let promise = api.eventLoop.makePromise(of: Response.self)
-        promise.futureResult.assumeIsolated().whenComplete { [matches] result in
+        promise.futureResult.assumeIsolated().whenComplete { result in
             var response = response(for: result, matches)
             gate.finish(&response, to: request)
             write(response)

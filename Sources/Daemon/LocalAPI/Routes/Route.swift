@@ -231,11 +231,14 @@ public struct Route: Sendable {
         guard segments.count == path.count else { return nil }
         var named = ""
         for (step, segment) in zip(path, segments) {
+            guard step.utf8.first == UInt8(ascii: "{") else {
+                guard segment == step else { return nil }
+                continue
+            }
             switch step {
             case "{article}", "{session}": named = segment
-            case "{catalogue}": continue
             case "{file}": guard BoardPage.has(segment) else { return nil }
-            default: guard segment == step else { return nil }
+            default: continue
             }
         }
         return named

@@ -33,7 +33,7 @@ extension Views {
             revision($0, of: article)
         }
         if let claim = state.locking.guestSave(of: article), let saved = claim.changes?.since {
-            let local = { timestamp(state.peers.localTime($0, of: claim.member)) }
+            let local = { self.timestamp(self.state.peers.localTime($0, of: claim.member)) }
             list.guestSave = GuestSave(
                 by: holder(of: claim), since: local(claim.since), at: local(saved))
         }

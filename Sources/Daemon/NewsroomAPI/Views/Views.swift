@@ -9,8 +9,8 @@ extension OpenEnum {
     init(_ word: some RawRepresentable<String>) { self.init(rawValue: word.rawValue) }
 }
 
-/// The core's values as the local API shows them.
-struct Views {
+/// The core's values as the local API shows them. It is a class because copying the state is slow.
+final class Views: Sendable {
     let state: NewsroomState
     let people: People
     /// The names of all members, by which a text tells namesakes apart.

@@ -79,16 +79,19 @@ package struct LookalikeIndex: Hashable, Sendable {
     /// The id in lower case, without `.` and empty path components, and without separators except
     /// between digits: `1-12` is not `11-2`.
     private static func spelling(of article: ArticleID) -> String {
-        var text = String.UnicodeScalarView()
-        for part in article.description.lowercased().unicodeScalars.split(separator: "/")
-        where !part.elementsEqual(".".unicodeScalars) {
+        var text: [Unicode.Scalar] = []
+        for part in Array(article.description.lowercased().unicodeScalars).split(separator: "/")
+        where part != ["."] {
             if !text.isEmpty { text.append("/") }
             for word in part.split(whereSeparator: isSeparator) {
                 if isDigit(text.last), isDigit(word.first) { text.append("-") }
                 text += word
             }
         }
-        return String(text)
+        var bytes: [UInt8] = []
+        bytes.reserveCapacity(text.count)
+        for scalar in text { UTF8.encode(scalar) { bytes.append($0) } }
+        return String(decoding: bytes, as: UTF8.self)
     }
 
     private static func isSeparator(_ scalar: Unicode.Scalar) -> Bool {
@@ -102,7 +105,9 @@ package struct LookalikeIndex: Hashable, Sendable {
 
     /// Returns nil for a spelling without an extension.
     private static func stem(of spelling: String) -> Key? {
-        guard let dot = spelling.lastIndex(of: "."), dot > spelling.startIndex else { return nil }
+        guard spelling.utf8.contains(UInt8(ascii: ".")), let dot = spelling.lastIndex(of: "."),
+            dot > spelling.startIndex
+        else { return nil }
         let stem = String(spelling[..<dot])
         let ending = spelling[dot...].dropFirst()
         if textExtensions.contains(ending) { return Key(spelling: stem, kind: .text) }

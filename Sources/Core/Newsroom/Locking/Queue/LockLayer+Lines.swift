@@ -166,8 +166,8 @@ extension LockLayer {
             countGift(article)
             refuseGift(of: article)
         }
-        guard isActive, !claims.log.peers.isDuplicated(member) else { return }
         guard !(waitQueue.waits.isEmpty && waitQueue.vacancies.isEmpty) else { return }
+        guard isActive, !claims.log.peers.isDuplicated(member) else { return }
         let given = waitQueue.vacancies.filter { isGiven($0.value) }.map(\.key)
         for article in waits(toReviewAfter: action, out).union(given).sorted() {
             applyAnswer(about: article, &out)

@@ -1,4 +1,4 @@
-"""Counts a daemon's instructions with callgrind. Unlike times, they repeat on a busy machine.
+"""Counts the instructions of a daemon and a command with callgrind. They repeat on a busy machine.
 
 Callgrind writes a part of its profile whenever a thread sends, or goes to sleep. The parts from one
 sleep to the next are one turn of a loop, and the functions in them show what that turn has done.
@@ -81,14 +81,27 @@ def claim(daemon: Any) -> tuple[float, float]:
     return start, time.time()
 
 
+def stripped(name: str, directory: Path) -> Path:
+    """Valgrind 3.19 gives up on Swift's DWARF 5. The symbols alone name the functions."""
+    built = Path(os.environ["BYLINE_BIN"], name)
+    subprocess.run(["objcopy", "--strip-debug", built, directory / name], check=True)
+    return directory / name
+
+
+def count_who(daemon: Any, directory: Path) -> int:
+    profile = directory / "who"
+    subprocess.run(
+        ["valgrind", "--quiet", "--tool=callgrind", f"--callgrind-out-file={profile}",
+         stripped("byline", directory), "who", "--home", Path(daemon.socket).parent],
+        stdout=subprocess.DEVNULL, check=True)
+    return int(re.findall(r"^totals: (\d+)", profile.read_text(), re.MULTILINE)[0])
+
+
 def measure(directory: Path) -> dict[str, int]:
     counted, colleague = newsroom.found(2)
     counted.process.terminate()
     counted.process.wait()
-    # Valgrind 3.19 gives up on Swift's DWARF 5. The symbols alone name the functions.
-    program = directory / "bylined"
-    built = Path(os.environ["BYLINE_BIN"], "bylined")
-    subprocess.run(["objcopy", "--strip-debug", built, program], check=True)
+    program = stripped("bylined", directory)
     counted.process = newsroom.begin(
         1, "valgrind", "--tool=callgrind", "--separate-threads=yes", "--compress-strings=no",
         "--dump-line=no", f"--callgrind-out-file={directory}/part",
@@ -101,6 +114,7 @@ def measure(directory: Path) -> dict[str, int]:
     with importlib.import_module("idle").watch(counted):
         time.sleep(2)
         others = claim(colleague)
+    who = count_who(colleague, directory)
     counted.process.terminate()
     counted.process.wait()
     turns = read_turns(directory)
@@ -108,6 +122,7 @@ def measure(directory: Path) -> dict[str, int]:
         "From a request to its datagram": count(turns, own, {REQUEST, SIGNATURE}, DATAGRAM),
         "From a datagram to its event": count(turns, others, {CHECK}, STREAM),
         "A colleague's beacon": count(turns, idle, {CHECK}, SLEEP),
+        "The whole of `byline who`": who,
     }
 
 

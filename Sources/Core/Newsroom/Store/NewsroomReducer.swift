@@ -125,7 +125,9 @@ extension NewsroomState {
 
     /// Tells colleagues that this node is here, and works out which of them are.
     private mutating func updatePresence(_ out: inout Outbox) {
-        if let announced = peers.sleepAnnounced, moment - announced > NewsroomLimits.sleepDelay {
+        if let announced = locking.claims.log.peers.sleepAnnounced,
+            moment - announced > NewsroomLimits.sleepDelay
+        {
             resume(after: .zero, &out)
         }
         if moment >= locking.claims.log.peers.beaconDue { sendBeacon(&out) }

@@ -11,7 +11,8 @@ from typing import Any
 # This module has no type annotations.
 newsroom: Any = importlib.import_module("newsroom")
 
-MEASUREMENTS = pathlib.Path(__file__).resolve().parents[2] / "Tests/System/LabTests/integrations/office_bench.py"
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+MEASUREMENTS = ROOT / "Tests/System/LabTests/integrations/office_bench.py"
 
 
 def found() -> list[str]:

@@ -2,8 +2,8 @@
 
     python comparison.py TARGET CORPUS_DIRECTORY [libFuzzer options]
 
-Without arguments, it lists the targets. An empty corpus is seeded from Tests/Editing/ComparisonTests. An input
-is two or three texts with a separator between them. Any exception but a `Failure` is a fault.
+Without arguments, it lists the targets. An empty corpus is seeded from Tests/Editing/ComparisonTests.
+An input is two or three texts with a separator between them. Any exception but a `Failure` is a fault.
 """
 
 import contextlib

@@ -58,7 +58,7 @@ import Testing
         let end = try #require(here.firstIndex(of: "        // End of the example."))
         let example = here[(begin + 1)..<end].map { String($0.dropFirst(8)) }
         let page = file.deletingLastPathComponent().deletingLastPathComponent()
-            .deletingLastPathComponent().appendingPathComponent(
+            .deletingLastPathComponent().deletingLastPathComponent().appendingPathComponent(
                 "Sources/Core/Redux/Redux.docc/Redux.md")
         let text = try String(contentsOf: page, encoding: .utf8)
         #expect(text.contains("```swift\n\(example.joined(separator: "\n"))\n```"))

@@ -1,8 +1,11 @@
 """The base of the canaries, which run the programs in BYLINE_BIN on loopback, without privileges.
 
-To run one: BYLINE_BIN=$PWD/.build/release /usr/bin/python3 -B -m unittest discover -s Tests/System/Canaries -k vim
+To run one, set BYLINE_BIN=$PWD/.build/release:
 
-Importing this module makes scripts/kit.py and the lab's modules in Tests/System/LabTests/integrations importable.
+    /usr/bin/python3 -B -m unittest discover -s Tests/System/Canaries -k vim
+
+Importing this module makes scripts/kit.py and the lab's modules in Tests/System/LabTests/integrations
+importable.
 """
 
 import contextlib

@@ -15,7 +15,8 @@ def one_release_of_each_format():
         return tuple(path.read_text() for path in release.glob("migrations.json"))
 
     releases = sorted(
-        (path for path in (ROOT / "Tests/Releases").iterdir() if path.is_dir() and path.name != "ReleaseTests"),
+        (path for path in (ROOT / "Tests/Releases").iterdir()
+         if path.is_dir() and path.name != "ReleaseTests"),
         key=lambda path: [part.zfill(4) for part in path.name.split(".")])
     return {migrations(release): release for release in releases}.values()
 

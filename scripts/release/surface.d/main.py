@@ -68,7 +68,8 @@ def check(releases: Path, parts: list[str], tree: Path, build: Path) -> bool:
     """Prints the result for each part of each release. Returns whether all of them are kept."""
     files = [(part, file) for part in parts for file in sorted(releases.glob(f"*/{FILES[part]}"))]
     if not files:
-        raise facts.SurfaceError(f"{releases} has no surface files; create them with scripts/release/freeze-surface")
+        raise facts.SurfaceError(
+            f"{releases} has no surface files; create them with scripts/release/freeze-surface")
     is_kept = True
     for part, file in files:
         gone, excused = missing(part, file, tree, build), exceptions(file.parent, part)

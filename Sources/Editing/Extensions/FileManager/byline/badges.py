@@ -1,6 +1,7 @@
 """What the file manager says and offers about a lock.
 
-HolderState.swift and the Redux module's status.js have the same table, and Tests/Support/Situations tests all three.
+HolderState.swift and the Redux module's status.js have the same table, and Tests/Support/Situations tests
+all three.
 """
 
 import dataclasses

@@ -12,7 +12,7 @@ from typing import Any
 newsroom: Any = importlib.import_module("newsroom")
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-MEASUREMENTS = ROOT / "Tests/System/LabTests/integrations/office_bench.py"
+MEASUREMENTS = ROOT / "Tests/System/support/office_bench.py"
 
 
 def found() -> list[str]:

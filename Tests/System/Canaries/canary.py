@@ -4,7 +4,7 @@ To run one, set BYLINE_BIN=$PWD/.build/release:
 
     /usr/bin/python3 -B -m unittest discover -s Tests/System/Canaries -k vim
 
-Importing this module makes scripts/kit.py and the lab's modules in Tests/System/LabTests/integrations
+Importing this module makes scripts/kit.py and the lab's modules in Tests/System/support
 importable.
 """
 
@@ -21,7 +21,7 @@ import sys
 import tempfile
 import unittest
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "LabTests/integrations"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import harness
 import kit

@@ -4,7 +4,8 @@ import json
 
 from canary import Canary, free_port, needs, sees_listener
 from guests import let_go, sign_in
-from harness import STORY, eventually
+from harness import STORY
+from kit import eventually
 from kit import only_with
 from page import row
 

@@ -7,7 +7,7 @@ import sys
 import urllib.parse
 
 from canary import Canary, free_port, needs, needs_node, sees_listener
-from harness import ROOT, start
+from kit import ROOT, start
 from seats import BAR, CMS, append
 
 REDUX = "/usr/share/nodejs/redux/dist/redux.js"

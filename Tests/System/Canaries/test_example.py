@@ -9,7 +9,7 @@ import time
 import urllib.parse
 
 from canary import Canary, needs, needs_node
-from harness import PATIENCE_SECONDS, ROOT, start
+from kit import ROOT, start
 from seats import SERVER, write
 from test_demo import Demo
 

@@ -6,7 +6,8 @@ import sys
 import unittest
 
 from canary import Canary
-from harness import ROOT, STORY, start
+from harness import STORY
+from kit import ROOT, start
 
 FEED = ROOT / "Sources/Editing/Extensions/FileManager/byline/lock_feed.py"
 sys.path.append(str(FEED.parent))

@@ -3,7 +3,8 @@
 import subprocess
 
 from canary import Canary, needs
-from harness import STORY, eventually, start
+from harness import STORY
+from kit import eventually, start
 
 TEXT = "The council %s the budget.\n\nThe mayor is away.\n\nIt meets on %s.\n"
 

@@ -1,7 +1,8 @@
 """Daemons find each other, and agree on who holds an article."""
 
 from canary import Canary
-from harness import STORY, eventually
+from harness import STORY
+from kit import eventually
 from kit import meet
 
 

@@ -5,7 +5,8 @@ import re
 import subprocess
 
 from canary import Canary, kit
-from harness import PATIENCE_SECONDS, PROGRAMS, ROOT, eventually, start
+from harness import PROGRAMS
+from kit import ROOT, eventually, start
 
 END = "end of the line"
 

@@ -5,7 +5,7 @@ import shutil
 import subprocess
 
 from canary import Canary, free_port, needs, needs_node, sees_listener
-from harness import ROOT, start
+from kit import ROOT, start
 from seats import SERVER
 from test_example import Windows
 

@@ -76,7 +76,7 @@ class ReleasedHomes(Canary):
         addresses = []
         for name, machine in machines.items():
             restore(archive, name, machine.home)
-            machine.start_daemon({"BYLINE_PEER": ",".join(addresses)})
+            machine.start_daemon(BYLINE_PEER=",".join(addresses))
             addresses.append(machine.address())
         meet(*machines.values())
         for name, machine in machines.items():

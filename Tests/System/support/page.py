@@ -1,0 +1,244 @@
+"""A headless Chromium, operated with real clicks and keys over the DevTools protocol."""
+
+import base64
+import contextlib
+import json
+import os
+import pathlib
+import select
+import subprocess
+import time
+
+from kit import ROOT, command_seconds, eventually, start
+
+# Those of the running test. If it fails, they are photographed.
+pages = []
+# Without the last option, a click before a page's first frame is discarded.
+OPTIONS = (
+    "--headless=new --no-sandbox --disable-dev-shm-usage --no-first-run --disable-background-networking "
+    "--allow-pre-commit-input"
+)
+# In a selector, "HOST >>> INNER" reaches into a custom element.
+FIND_ALL = """((selector) => {
+  const [inner, host] = selector.split(" >>> ").reverse();
+  return [...(host ? document.querySelector(host)?.shadowRoot : document)?.querySelectorAll(inner) ?? []];
+})"""
+# Returns the middle of the first such element, if a click there would reach it.
+LOCATE = """(selector, text) => {
+  const found = FIND_ALL(selector)
+    .find((one) => one.checkVisibility() && one.textContent.includes(text));
+  found?.scrollIntoView({ block: "nearest" });
+  const box = found?.getBoundingClientRect();
+  const point = box && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  const isOnTop = point && found.contains(found.getRootNode().elementFromPoint(point.x, point.y));
+  return isOnTop && !found.matches(":disabled") && point;
+}""".replace("FIND_ALL", FIND_ALL)
+KEY_CODES = {"Enter": 13, "Escape": 27, "Tab": 9, "ArrowDown": 40}
+
+
+def row(article):
+    return f"#rows [data-key={json.dumps(article, ensure_ascii=False)}]"
+
+
+def record_opening(home, *kinds):
+    """Makes xdg-open pass these media types to a script, and returns the file in which that notes them."""
+    applications = home / ".local/share/applications"
+    applications.mkdir(parents=True)
+    script, notes = home / ".record", home / ".opened"
+    script.write_text(f'#!/bin/sh\necho "$1" >> {notes}\n')
+    script.chmod(0o755)
+    (applications / "record.desktop").write_text(f"[Desktop Entry]\nType=Application\nExec={script} %u\n")
+    defaults = "".join(f"{kind}=record.desktop\n" for kind in kinds)
+    (applications / "mimeapps.list").write_text(f"[Default Applications]\n{defaults}")
+    return notes
+
+
+class Page:
+    options = OPTIONS
+
+    def __init__(self, url, launcher, profile):
+        """`launcher` is the command that runs another in the host."""
+        # Chromium reads commands from descriptor 3, and answers on 4.
+        command = f'exec chromium {self.options} --remote-debugging-pipe --user-data-dir="$0" 3<&0 4>&1 >&2'
+        self.process = start(
+            [*launcher, "sh", "-c", command, profile],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+        )
+        self.buffer, self.count, self.session, self.target = b"", 0, None, None
+        self.clicks, self.errors = 0, []
+        self.new_tab(url)
+        pages.append(self)
+
+    @classmethod
+    def on(cls, machine, url=None):
+        """Opens a link in a lab host; by default one to its board."""
+        launcher = [ROOT / "scripts/lab", "exec", str(machine.number)]
+        return cls(url or machine.byline("board")["url"], launcher, machine.scratch / "browser")
+
+    def send(self, method, **params):
+        self.count += 1
+        session = {} if method.startswith(("Target.", "Browser.")) else {"sessionId": self.session}
+        message = {"id": self.count, "method": method, "params": params, **session}
+        self.process.stdin.write(json.dumps(message).encode() + b"\0")
+        self.process.stdin.flush()
+
+    def call(self, method, **params):
+        self.send(method, **params)
+        while True:
+            while b"\0" not in self.buffer:
+                assert select.select([self.process.stdout], [], [], 300)[0], "Chromium hangs"
+                data = os.read(self.process.stdout.fileno(), 1 << 20)
+                assert data, "Chromium has ended"
+                self.buffer += data
+            text, _, self.buffer = self.buffer.partition(b"\0")
+            answer = json.loads(text)
+            if answer.get("method") == "Runtime.exceptionThrown":
+                self.errors.append(answer["params"])
+            if answer.get("id") == self.count:
+                return answer.get("result", {})
+
+    def new_tab(self, url, closes_last=True):
+        old, self.target = self.target, self.call("Target.createTarget", url="about:blank")["targetId"]
+        self.session = self.call("Target.attachToTarget", targetId=self.target, flatten=True)["sessionId"]
+        self.call("Runtime.enable")
+        self.call("Emulation.setFocusEmulationEnabled", enabled=True)
+        self.resize(1360, 800)
+        self.call("Page.navigate", url=url)
+        if old and closes_last:
+            self.call("Target.closeTarget", targetId=old)
+
+    @contextlib.contextmanager
+    def second_tab(self, url):
+        first = self.target, self.session
+        self.new_tab(url, closes_last=False)
+        yield
+        self.call("Target.closeTarget", targetId=self.target)
+        self.target, self.session = first
+        self.call("Page.bringToFront")
+
+    def resize(self, width, height, mobile=False):
+        self.call(
+            "Emulation.setDeviceMetricsOverride",
+            width=width,
+            height=height,
+            deviceScaleFactor=1,
+            mobile=mobile,
+        )
+
+    def run(self, function, *arguments):
+        """Returns None while the page is being replaced."""
+        expression = f"({function})(...{json.dumps(arguments)})"
+        answer = self.call("Runtime.evaluate", expression=expression, returnByValue=True, awaitPromise=True)
+        assert "exceptionDetails" not in answer, answer
+        return answer.get("result", {}).get("value")
+
+    def texts(self, selector):
+        script = """(selector) => FIND_ALL(selector)
+          .filter((one) => one.checkVisibility())
+          .map((one) => one.value || one.textContent.replace(/\\s+/g, " "))"""
+        return self.run(script.replace("FIND_ALL", FIND_ALL), selector) or []
+
+    def until(self, what, probe):
+        try:
+            return eventually(what, probe, command_seconds())
+        except AssertionError as failure:
+            self.photograph("page", "BYLINE_FAILURES")
+            text = self.run("() => document.body.innerText")
+            raise AssertionError(f"{failure}; errors: {self.errors}; the page says: {text}") from failure
+
+    def sees(self, selector, *parts):
+        """Returns the text of the first such element that has all the parts."""
+
+        def probe():
+            return [text for text in self.texts(selector) if all(part in text for part in parts)]
+
+        return self.until(f"{selector} shows {parts}", probe)[0]
+
+    def sees_no(self, selector):
+        self.until(f"{selector} goes", lambda: not self.texts(selector))
+
+    def point(self, selector, text=""):
+        def probe():
+            # A layout that is still changing would make the click miss.
+            point = self.run(LOCATE, selector, text)
+            time.sleep(0.05)
+            return point and point == self.run(LOCATE, selector, text) and point
+
+        point = self.until(f"{selector} {text} can be pressed", probe)
+        self.hover(point)
+        return point
+
+    def hover(self, point):
+        self.call("Input.dispatchMouseEvent", type="mouseMoved", **point)
+
+    @contextlib.contextmanager
+    def pressing(self, point):
+        self.clicks += 1
+        self.call("Input.dispatchMouseEvent", type="mousePressed", button="left", clickCount=1, **point)
+        yield
+        self.call("Input.dispatchMouseEvent", type="mouseReleased", button="left", clickCount=1, **point)
+
+    def click_at(self, point):
+        with self.pressing(point):
+            pass
+
+    def click(self, selector, text=""):
+        self.click_at(self.point(selector, text))
+
+    def choose(self, article, verb):
+        self.click(f"{row(article)} .more")
+        self.click(f".menu [data-verb={verb}]")
+
+    def rest(self):
+        """Moves the pointer off the board."""
+        self.hover({"x": 1, "y": 1})
+
+    def paste(self, text):
+        self.call("Input.insertText", text=text)
+
+    def fill(self, selector, text):
+        self.click(selector)
+        self.run("() => document.activeElement.select()")
+        self.paste(text)
+
+    def select(self, selector, value):
+        """Headless Chromium shows no list to click in."""
+        self.point(selector)
+        self.run("(selector, value) => { document.querySelector(selector).value = value; }", selector, value)
+
+    def reload(self):
+        self.run("() => { globalThis.isOld = true; }")
+        self.call("Page.reload")
+        self.until("the page is loaded again", lambda: self.run("() => !globalThis.isOld"))
+
+    def key(self, name):
+        key = {"key": name, "code": name, "windowsVirtualKeyCode": KEY_CODES[name]}
+        self.call("Input.dispatchKeyEvent", type="keyDown", text="\r" if name == "Enter" else "", **key)
+        self.call("Input.dispatchKeyEvent", type="keyUp", **key)
+
+    def clipboard(self):
+        self.call("Browser.grantPermissions", permissions=["clipboardReadWrite", "clipboardSanitizedWrite"])
+        return self.run("() => navigator.clipboard.readText()")
+
+    def check(self, name):
+        """Checks accessibility and wording, and takes pictures if BYLINE_PICTURES names a directory."""
+        library = next((ROOT / ".build/python/lib").rglob("axe.min.js")).read_text()
+        self.call("Runtime.evaluate", expression=library)
+        violations = self.run("""async () => (await axe.run()).violations
+          .filter(({ impact }) => ["serious", "critical"].includes(impact))
+          .map(({ id, nodes }) => `${id}: ${nodes[0].html}`)""")
+        assert violations == [] and not self.errors, (violations, self.errors)
+        text = self.run("() => document.body.innerText")
+        assert not any(word in text for word in ("`", "daemon", "token", "unverified", "undefined")), text
+        self.photograph(name)
+
+    def photograph(self, name, variable="BYLINE_PICTURES"):
+        if not (directory := os.environ.get(variable)):
+            return
+        os.makedirs(directory, exist_ok=True)
+        for width in (390, 1360):
+            self.resize(width, 800)
+            picture = base64.b64decode(self.call("Page.captureScreenshot")["data"])
+            pathlib.Path(directory, f"{name}-{width}.png").write_bytes(picture)

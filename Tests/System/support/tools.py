@@ -1,0 +1,22 @@
+"""Marks for the tools that tests of several subjects need."""
+
+import functools
+import subprocess
+
+import pytest
+
+needs = pytest.mark.needs
+EDITORS = ("soffice", "vim", "nano", "emacs", "tmux", "syncthing")
+needs_editors = needs(*EDITORS)
+needs_desktop = needs(*EDITORS, "Xvfb", "openbox", "xdotool", "xterm", "nautilus")
+needs_wireguard = needs("wg-quick", "wireguard-go")
+REDUX = "/usr/share/nodejs/redux/dist/redux.js"
+
+
+@functools.cache
+def succeeds(script):
+    return subprocess.run(["sh", "-ec", script], capture_output=True).returncode == 0
+
+
+def node_18():
+    return succeeds("node -e 'process.exit(+(parseInt(process.versions.node) < 18))'")

@@ -199,7 +199,7 @@ def compare_from_notification(screen, grace, notifications):
 def syncthing(ada, grace):
     links = record_opening(ada.scratch, "x-scheme-handler/http")
     with Screen(ada.scratch, ada.environment) as screen:
-        notifications = Notifications(screen)
+        notifications = Notifications(screen.bus)
         ada.stop_daemon()
         ada.environment = screen.environment
         ada.start_daemon(**screen.environment)

@@ -87,7 +87,7 @@ def locks(ada, grace):
     link = grace.folder / "link.md"
     link.symlink_to(held[0])
     with Screen(grace.scratch, grace.environment) as screen:
-        notifications = Notifications(screen)
+        notifications = Notifications(screen.bus)
         files = Files(screen, grace.folder)
         for path in (*held, link):
             files.shows(path, "Ada", ASK, WAIT, TAKE)

@@ -51,7 +51,7 @@ def hand_over(*machines):
 
 def files(ada, grace):
     with Screen(grace.scratch, grace.environment) as screen:
-        notifications = Notifications(screen)
+        notifications = Notifications(screen.bus)
         grace.environment = screen.environment
         restart_in_german(grace)
         ada.byline("claim", STORY)

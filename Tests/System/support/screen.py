@@ -1,11 +1,13 @@
 """A private X display with a window manager and a session bus, for tests of desktop programs."""
 
 import contextlib
+import functools
 import os
 import pathlib
 import signal
 import subprocess
-import time
+
+from kit import eventually
 
 # Desktop programs start slowly on a busy machine.
 PATIENCE_SECONDS = 120
@@ -17,15 +19,7 @@ OFFICE_SETTINGS = """<oor:items xmlns:oor="http://openoffice.org/2001/registry">
 <prop oor:name="ShowTipOfTheDay"><value>false</value></prop></item>
 <item oor:path="/org.openoffice.Setup/Product">
 <prop oor:name="ooSetupLastVersion"><value>99.0</value></prop></item></oor:items>"""
-
-
-def patiently(what, probe):
-    """Returns the first true result of the probe."""
-    end = time.monotonic() + PATIENCE_SECONDS
-    while not (result := probe()):
-        assert time.monotonic() < end, f"not within {PATIENCE_SECONDS} s: {what}"
-        time.sleep(0.1)
-    return result
+patiently = functools.partial(eventually, seconds=PATIENCE_SECONDS)
 
 
 class Screen:
@@ -45,9 +39,9 @@ class Screen:
             self.write(".config/libreoffice/4/user/registrymodifications.xcu", OFFICE_SETTINGS)
             number = self.first_line("Xvfb", "-displayfd", "1", "-noreset", "-screen", "0", "1280x800x24")
             self.environment["DISPLAY"] = f":{number}"
-            bus = self.write("bus.conf", BUS.format(directory=self.home))
-            address = self.first_line("dbus-daemon", "--print-address", f"--config-file={bus}")
-            self.environment.update(DBUS_SESSION_BUS_ADDRESS=address, DBUS_SYSTEM_BUS_ADDRESS=address)
+            settings = self.write("bus.conf", BUS.format(directory=self.home))
+            self.bus = self.first_line("dbus-daemon", "--print-address", f"--config-file={settings}")
+            self.environment.update(DBUS_SESSION_BUS_ADDRESS=self.bus, DBUS_SYSTEM_BUS_ADDRESS=self.bus)
             self.first_line("openbox", "--startup", "echo ready")
             cleanup.pop_all()
         return self

@@ -35,7 +35,7 @@ class Desk:
 
     def __init__(self, machine, screen):
         self.machine, self.screen, self.program = machine, screen, None
-        self.notifications = Notifications(screen)
+        self.notifications = Notifications(screen.bus)
         machine.environment = screen.environment
         machine.start_daemon(**screen.environment)
 

@@ -10,6 +10,7 @@ EDITORS = ("soffice", "vim", "nano", "emacs", "tmux", "syncthing")
 needs_editors = needs(*EDITORS)
 needs_desktop = needs(*EDITORS, "Xvfb", "openbox", "xdotool", "xterm", "nautilus")
 needs_wireguard = needs("wg-quick", "wireguard-go")
+needs_bus = needs("dbus-daemon", "/usr/lib/python3/dist-packages/gi")
 REDUX = "/usr/share/nodejs/redux/dist/redux.js"
 
 
@@ -20,3 +21,9 @@ def succeeds(script):
 
 def node_18():
     return succeeds("node -e 'process.exit(+(parseInt(process.versions.node) < 18))'")
+
+
+def skip_without_fuse():
+    """A test that calls this also has the mark `needs("bindfs")`."""
+    if not succeeds("unshare --mount sh -ec 'mount -t tmpfs none /mnt; bindfs /usr /mnt; umount /mnt'"):
+        pytest.skip("needs a machine that allows FUSE mounts")

@@ -15,7 +15,7 @@ import zipfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[4]
 PROGRAM = ROOT / "Sources/Editing/Comparison"
-sys.path.append(str(ROOT / "Tests/System/support"))
+sys.path += [str(ROOT / "Tests/System/support"), str(ROOT / "scripts")]
 
 import compare_window as window  # noqa: E402
 from screen import Screen, patiently  # noqa: E402

@@ -1,7 +1,9 @@
 """After Back, a form saves on its own last revision only if its fields had her last words."""
 
-from forms import SITE
-from lone_editor import ARTICLE, Desk
+from cms_desk import ARTICLE, Desk
+from forms import SITE, needs_form_tools
+
+pytestmark = needs_form_tools
 
 # Each makes the element `editor`, which has the words that the textarea lacks.
 EDITORS = {
@@ -46,7 +48,7 @@ class Writer(Desk):
         assert (restored := self.run("() => document.forms[0].text.value")) == words, restored
 
 
-def last_words(ada, grace):
+def test_going_back_brings_no_old_words(ada, grace):
     page = Writer.of(ada, grace)
     page.open("checks")
     page.start_editor(USUAL_EDITOR)
@@ -83,7 +85,3 @@ def last_words(ada, grace):
     form = page.save()
     assert (form["text"], form["byline_base"]) == ("ferry", str(page.revision)), form
     assert not page.errors, page.errors
-
-
-if __name__ == "__main__":
-    main({"last_words": last_words})

@@ -5,6 +5,7 @@ import os
 import re
 import subprocess
 
+import pytest
 from guests import (
     GATEWAY,
     GUEST_HOST,
@@ -14,6 +15,7 @@ from guests import (
     enable_seats,
     invite_mia,
     link_for,
+    needs_guest_tools,
     seats_of,
     sign_in,
     sign_out,
@@ -21,6 +23,8 @@ from guests import (
 from harness import STORY, steadily
 from kit import eventually
 from page import row
+
+pytestmark = [needs_guest_tools, pytest.mark.lab(hosts=3)]
 
 WRONG_CLOCK = """(hours) => {
   const now = Date.now;
@@ -52,7 +56,7 @@ def status_with(token):
     return curl(f"{GATEWAY}/v1/locks", "--header", f"Authorization: Bearer {token}")
 
 
-def links(ada, grace):
+def test_a_link_works_only_once_the_guest_presses_its_button_and_she_can_sign_out(ada, grace):
     ada.watch_folder()
     enable_seats(ada)
     mias, noahs = link_for("Mia", ada), link_for("Noah", ada)
@@ -110,7 +114,7 @@ def with_wrong_clock(mia, grace, hours):
     grace.sees("Mia", "possiblyUnsaved")
 
 
-def odd_browser(ada, grace):
+def test_a_guests_board_works_despite_a_wrong_clock_and_errors_in_other_scripts(ada, grace):
     ada.watch_folder()
     mia = invite_mia(ada)
     mia.run(FOREIGN_ERRORS)
@@ -168,11 +172,7 @@ def moving(ada):
     assert not seats_of(ada).get("warnings") and curl("https://10.77.0.41:7958") == "200"
 
 
-def address(ada, grace):
+def test_a_link_with_a_wrong_address_is_redirected_or_reported_to_the_host(ada):
     enable_seats(ada)
     for step in (redirecting, using_a_wildcard, moving):
         step(ada)
-
-
-if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (links, odd_browser, address)})

@@ -3,11 +3,15 @@
 Tests/Support/Situations/snapshots.json has the same situations, for the tests of what a window says.
 """
 
-from forms import SITE, Form, download
 import kit
-from kit import eventually, lab, start
+import pytest
+from forms import SITE, Form, download
+from kit import eventually, start
 from page import row
 from seats import SERVER
+from tools import REDUX, needs
+
+pytestmark = needs("chromium", REDUX)
 
 EDITORS = ("Ada", "Grace", "Linus", "Mia", "Noor")
 UNREACHABLE = "Grace cannot be reached, and may still be editing"
@@ -62,17 +66,24 @@ class Example(Form):
         assert not self.errors, self.errors
 
 
-def office(machines, *articles, policy="advisory"):
-    """Founds the newsroom, and gives Grace the articles. Grace is its admin."""
-    # `join` needs the host's network, and only kit's machines run the command line there.
-    hosts = [kit.Machine(EDITORS[one.number - 1], one.programs, one.home, one.number) for one in machines]
-    kit.newsroom(hosts[1], hosts[0], *hosts[2:], policy=policy)
-    for machine, host in zip(machines, hosts, strict=True):
-        machine.daemon = host.daemon
-    ada, grace = machines[:2]
-    for article in articles:
-        grace.byline("claim", article, "--wait")
-        ada.sees("Grace", article=article)
+@pytest.fixture
+def office(lab, monkeypatch):
+    """Returns the function that founds the newsroom, and gives Grace the articles. Grace is its admin."""
+    monkeypatch.setattr(kit, "patience_seconds", 25)
+
+    def found(count, *articles, policy="advisory", has_router=False):
+        ada, grace, *others = hosts = lab.up(count)
+        if has_router:
+            lab("router", "answering")
+        for host, editor in zip(hosts, EDITORS, strict=False):
+            host.editor, host.daemon_seconds = editor, None
+        kit.newsroom(grace, ada, *others, policy=policy)
+        for article in articles:
+            grace.byline("claim", article, "--wait")
+            ada.sees("Grace", article=article)
+        return ada, grace
+
+    return found
 
 
 def report_unsaved(machine, article):
@@ -80,8 +91,8 @@ def report_unsaved(machine, article):
         assert response.status == 200
 
 
-def all_is_well(ada, grace):
-    office((ada, grace), "budget")
+def test_each_button_works_while_all_is_well(office):
+    ada, grace = office(2, "budget")
     page = Example.of(ada)
     page.open("budget", "Grace is editing")
     page.offers("Grace is editing this article.", "Ask", "Wait", "Take over")
@@ -96,8 +107,8 @@ def all_is_well(ada, grace):
     grace.sees("Ada", article="budget")
 
 
-def shut_down(ada, grace):
-    office((ada, grace), "budget")
+def test_each_button_works_after_the_holder_has_shut_down(office):
+    ada, grace = office(2, "budget")
     report_unsaved(grace, "budget")
     ada.sees("Grace", "unsaved", article="budget")
     page = Example.of(ada)
@@ -110,14 +121,14 @@ def shut_down(ada, grace):
     page.saves()
 
 
-def crashed(ada, grace, linus):
+def test_each_button_works_after_the_holder_has_crashed(office):
     """Her lock is held only for a few more seconds. Its unsaved changes keep the same buttons afterwards."""
-    office((ada, grace, linus), "budget")
+    ada, grace = office(3, "budget")
     report_unsaved(grace, "budget")
     ada.sees("Grace", "unsaved", article="budget")
     page = Example.of(ada)
     page.open("budget", "Grace is editing")
-    grace.daemon.kill()
+    grace.crash()
     page.offers("Grace is gone.", "Wait", "Take over")
     page.photograph("crashed")
     page.waits_and_stops("Grace is", "Take over")
@@ -125,18 +136,18 @@ def crashed(ada, grace, linus):
     page.saves()
 
 
-def arrive_first(ada, grace, *articles):
-    lab("router", "answering")
-    office((ada, grace), *articles)
+def arrive_first(office, *articles):
+    ada, grace = office(2, *articles, has_router=True)
     eventually("it is her office", lambda: any(one["known"] for one in ada.byline("networks")["networks"]))
     ada.stop_daemon()
     grace.stop_daemon()
     ada.start_daemon()
     eventually("she is alone", lambda: ada.byline("status")["connectivity"] == "alone")
+    return ada, grace
 
 
-def first_in(ada, grace):
-    arrive_first(ada, grace, "budget", "mayor")
+def test_each_button_works_for_the_first_in_the_office(office):
+    ada, grace = arrive_first(office, "budget", "mayor")
     page = Example.of(ada)
     page.open("budget", UNREACHABLE)
     page.waits_and_stops(UNREACHABLE, "Take over anyway")
@@ -156,8 +167,8 @@ def first_in(ada, grace):
     page.offers("Grace is editing this article.", "Ask", "Wait", "Take over")
 
 
-def first_in_on_board(ada, grace):
-    arrive_first(ada, grace, "budget")
+def test_each_button_works_on_the_board_of_the_first_in_the_office(office):
+    ada, _ = arrive_first(office, "budget")
     page = Form.on(ada)
     page.sees(row("budget"), UNREACHABLE, "Wait in line")
     page.choose("budget", "takeAnyway")
@@ -167,9 +178,9 @@ def first_in_on_board(ada, grace):
     ada.sees("Ada", article="budget")
 
 
-def cut_off(ada, grace):
+def test_each_button_works_while_she_is_cut_off(lab, office):
     """She has been asked to confirm an ordinary take-over when her cable is pulled."""
-    office((ada, grace), "budget", "mayor", "ferry")
+    ada, _ = office(2, "budget", "mayor", "ferry")
     page = Example.of(ada)
     page.open("budget", "Grace is editing")
     page.press("Take over")
@@ -198,17 +209,14 @@ def cut_off(ada, grace):
     page.photograph("cut-off")
 
 
-def minority(ada, grace, linus, *others):
+def test_each_button_works_in_a_minority(lab, office):
     """Ada and Linus are split from Grace and two others."""
-    machines = (ada, grace, linus, *others)
-    office(machines, "budget", policy="quorum")
+    ada, grace = office(5, "budget", policy="quorum")
     eventually("all vote", lambda: all(member["votes"] for member in ada.byline("members")))
     page = Example.of(ada)
     page.open("budget", "Grace is editing")
     page.offers("Grace is editing this article.", "Ask", "Wait", "Take over")
-    for near in (ada, linus):
-        for far in (grace, *others):
-            lab("pair-block", near.number, far.number)
+    lab.partition((1, 3), (2, 4, 5))
     page.sees("#status", "offline")
     page.waits_and_stops(UNREACHABLE, "Take over anyway")
     page.takes_over("Take over anyway", TWO_TEXTS)
@@ -233,8 +241,8 @@ def minority(ada, grace, linus, *others):
     grace.sees("Ada", article="budget")
 
 
-def removed(ada, grace, linus):
-    office((ada, grace, linus), "budget")
+def test_each_button_works_after_her_removal(office):
+    ada, grace = office(3, "budget")
     page = Example.of(ada)
     page.open("mayor", "")
     page.is_in("editing")
@@ -253,8 +261,3 @@ def removed(ada, grace, linus):
     page.sees(row("budget"), "Grace", "History")
     page.photograph("removed-board")
     assert not page.errors, page.errors
-
-
-if __name__ == "__main__":
-    scenarios = (all_is_well, shut_down, crashed, first_in, first_in_on_board, cut_off, minority, removed)
-    main({scenario.__name__: scenario for scenario in scenarios}, is_founded=False)

@@ -1,87 +1,20 @@
 """No key and no click is lost in a <byline-lock>, with and without the option serverChecksBase."""
 
-import contextlib
 import subprocess
-import time
-import urllib.parse
 
-from forms import SITE, Form, download, restart, start_daemon
+import pytest
+from cms_desk import ARTICLE, Desk
+from forms import SITE, needs_form_tools, start_daemon
 from harness import steadily
-from kit import ROOT, eventually, start
-from seats import BAR, CMS
+from kit import eventually, lab
+from seats import BAR
 
-ARTICLE = "budget"
+pytestmark = needs_form_tools
+
 OPTIONS = ("", "checks")
-# Longer than a page trusts the daemon's last heartbeat.
-DIALOG_SECONDS = 5
 
 
-class Desk(Form):
-    @classmethod
-    def of(cls, machine, *colleagues):
-        restart(machine, *colleagues)
-        submissions = machine.scratch / "submissions"
-        submissions.touch()
-        start([*machine.launcher(), "node", CMS / "desk.mjs", "9000", submissions])
-        eventually("the desk is served", lambda: download(machine, SITE))
-        page = cls.on(machine)
-        page.submissions = submissions
-        page.sees("#board")
-        page.go(SITE)
-        page.click("[data-verb=connect]")
-        page.is_in("editing")
-        page.go(f"{SITE}/done")
-        machine.sees_free(ARTICLE)
-        return page
-
-    def open(self, query, state="editing"):
-        self.go(f"{SITE}/?{query}")
-        self.is_in(state)
-
-    def sent(self):
-        """Returns the forms that have arrived since the last call."""
-        lines = self.submissions.read_text().splitlines()
-        self.submissions.write_text("")
-        return [dict(urllib.parse.parse_qsl(line, keep_blank_values=True)) for line in lines]
-
-    def save(self):
-        with self.leaving():
-            self.click("form button")
-        (form,) = self.sent()
-        return form
-
-    def type_until(self, is_done):
-        """Returns the keys that she has pressed."""
-        keys = []
-
-        def press():
-            keys.append(str(len(keys) % 10))
-            self.call("Input.dispatchKeyEvent", type="keyDown", key=keys[-1], text=keys[-1])
-            return is_done()
-
-        eventually("she has typed through it", press, 60)
-        return "".join(keys)
-
-    def state(self):
-        return self.run("() => document.querySelector('byline-lock').getAttribute('state')")
-
-    @contextlib.contextmanager
-    def confirming(self):
-        """Clicks Save, and answers its dialog after the body."""
-        self.call("Page.enable")
-        point = self.point("form button")
-        self.call("Input.dispatchMouseEvent", type="mousePressed", button="left", clickCount=1, **point)
-        self.send("Input.dispatchMouseEvent", type="mouseReleased", button="left", clickCount=1, **point)
-        time.sleep(DIALOG_SECONDS)
-        yield
-        self.call("Page.handleJavaScriptDialog", accept=True)
-
-
-def cable(machine, position):
-    subprocess.run([ROOT / "scripts/lab", "cable", str(machine.number), position], check=True)
-
-
-def outages(ada, grace):
+def test_no_key_is_lost_in_an_outage(ada, grace):
     page = Desk.of(ada, grace)
     for option in OPTIONS:
         page.open(f"layout=long&{option}")
@@ -89,7 +22,7 @@ def outages(ada, grace):
         keys = ""
         for begin, end in (
             (ada.stop_daemon, lambda: start_daemon(ada)),
-            (lambda: cable(ada, "down"), lambda: cable(ada, "up")),
+            (lambda: lab("cable", ada.number, "down"), lambda: lab("cable", ada.number, "up")),
         ):
             begin()
             keys += page.type_until(lambda: page.state() == "offline")
@@ -105,7 +38,7 @@ def outages(ada, grace):
     assert not page.errors, page.errors
 
 
-def dialogs(ada, grace):
+def test_no_click_is_lost_behind_a_confirming_dialog(ada, grace):
     page = Desk.of(ada, grace)
     ask = "(++globalThis.dialogs, confirm('Publish?'))"
     send = """((data) => fetch("/done", { method: "POST", body: new URLSearchParams(data) })
@@ -145,7 +78,7 @@ def dialogs(ada, grace):
     assert not page.errors, page.errors
 
 
-def pages(ada, grace):
+def test_no_key_is_lost_in_any_layout_or_after_going_back(ada, grace):
     page = Desk.of(ada, grace)
     for query in ("", "load", "early&slow"):
         page.open(query)
@@ -185,7 +118,7 @@ def pages(ada, grace):
     assert page.save()["title"] == "Moved" and not page.errors, page.errors
 
 
-def handing_over(ada, grace):
+def test_a_form_hands_its_article_over_and_gets_it_back(ada, grace):
     page = Desk.of(ada, grace)
     page.open("script")
     page.paste("Saved")
@@ -208,7 +141,8 @@ def handing_over(ada, grace):
     grace.sees_free(ARTICLE)
 
 
-def without_a_lock(ada, grace):
+@pytest.mark.parametrize("policy", ["advisory", "quorum"])
+def test_an_editor_can_choose_to_save_without_a_lock(ada, grace):
     def goes_on(state="offline"):
         page.is_in(state)
         page.click(f"{BAR} [data-verb=confirm]")
@@ -221,7 +155,7 @@ def without_a_lock(ada, grace):
         return form["text"]
 
     page = Desk.of(ada, grace)
-    cable(ada, "down")
+    lab("cable", ada.number, "down")
     eventually("she is cut off", lambda: ada.byline("status")["cutOff"])
     is_quorum = ada.byline("status")["policy"] == "quorum"
     if not is_quorum:
@@ -246,7 +180,7 @@ def without_a_lock(ada, grace):
     page.click(f"{BAR} [data-verb=confirm]")
     page.is_in("editing")
     page.fill("textarea", "Typed at home.")
-    cable(ada, "up")
+    lab("cable", ada.number, "up")
     start_daemon(ada)
     grace.sees("Ada", "unsaved", article=ARTICLE)
     page.sees_no(f"{BAR} [part=bar]")
@@ -255,7 +189,7 @@ def without_a_lock(ada, grace):
     assert not page.errors, page.errors
 
 
-def first_keys(ada, grace):
+def test_keys_that_precede_the_connection_are_kept(ada, grace):
     page = Desk.of(ada, grace)
 
     def type_while_connecting(when):
@@ -282,7 +216,7 @@ def first_keys(ada, grace):
     assert not page.errors, page.errors
 
 
-def kept_text(ada, grace):
+def test_she_may_keep_her_text_only_if_nobody_has_saved_another(ada, grace):
     page = Desk.of(ada, grace)
 
     def lose_and_regain(*release_options):
@@ -320,7 +254,7 @@ def kept_text(ada, grace):
     assert not page.errors, page.errors
 
 
-def new_element(ada, grace):
+def test_a_new_element_starts_from_its_own_revision(ada, grace):
     page = Desk.of(ada, grace)
 
     def permit():
@@ -344,8 +278,3 @@ def new_element(ada, grace):
     page.cannot_submit()
     replace(2)
     assert permit()["revision"] == "2" and not page.errors, page.errors
-
-
-if __name__ == "__main__":
-    scenarios = (outages, dialogs, pages, handing_over, without_a_lock, first_keys, kept_text, new_element)
-    main({scenario.__name__: scenario for scenario in scenarios})

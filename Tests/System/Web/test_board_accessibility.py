@@ -2,10 +2,13 @@
 
 import datetime
 
-from board import use_recording_program
 from harness import steadily
 from kit import eventually
+from own_board import use_recording_program
 from page import Page, row
+from tools import needs, needs_desktop
+
+pytestmark = [needs("chromium"), needs_desktop]
 
 # Notes each text that enters an alert, unless a modal dialog hides that alert from a screen reader.
 LISTEN = """() => {
@@ -46,7 +49,7 @@ def reconnect(page, ada):
     page.sees("#status", "Connected to Grace")
 
 
-def speech(ada, grace):
+def test_a_screen_reader_speaks_each_alert_once(ada, grace):
     page = board_with(ada, grace, "ferry", "lead")
     page.run(LISTEN)
 
@@ -70,7 +73,7 @@ def speech(ada, grace):
     steadily("nothing old is spoken", lambda: heard() == (1, 2), 2)
 
 
-def focus(ada, grace):
+def test_the_focus_survives_changes_and_reconnections(ada, grace):
     page = board_with(ada, grace, "ferry", "lead")
     for article in ("ferry", "lead"):
         grace.byline("ask", article, "--within", "1h")
@@ -89,7 +92,7 @@ def focus(ada, grace):
     page.sees("#articles:focus")
 
 
-def magnified(ada, grace):
+def test_a_banner_shows_the_cards_that_magnification_hides(ada, grace):
     page = board_with(ada, grace, *(f"story-{number}" for number in range(12)))
     page.resize(680, 400)
     page.run("() => scrollTo(0, document.body.scrollHeight)")
@@ -107,7 +110,7 @@ def magnified(ada, grace):
     page.photograph("forced-colours")
 
 
-def scripts(ada, grace):
+def test_other_scripts_and_locales_are_shown_correctly(ada, grace):
     sarah, budget, file_name = "שרה", "תקציב", "Budget\u00a0: le vote.md"
     opened = use_recording_program(ada)
     (ada.folder / file_name).write_text("Words.\n")
@@ -130,7 +133,3 @@ def scripts(ada, grace):
     words = [budget, sarah, "took over"]
     assert page.run(ORDER, "[data-kind=alarm] .headline", words) == words
     page.check("scripts")
-
-
-if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (speech, focus, magnified, scripts)})

@@ -1,116 +1,30 @@
-"""What Ada's watcher does for her guest Mia. The test writes Mia's saves, and the owner files of her Word."""
+"""What Ada's watcher does for her guest Mia."""
 
-import contextlib
-import os
 import subprocess
 import time
 
-from guests import claim, invite_mia, release, seats_of
+import pytest
+from guest_shares import (
+    alerts_of,
+    article,
+    dismiss_alert,
+    editing_in_vim,
+    inside,
+    is_left_alone,
+    is_told,
+    open_in_word,
+    save_over,
+    sync,
+    watch_copies,
+    watch_share,
+    write_from_afar,
+)
+from guests import claim, invite_mia, needs_guest_tools, release, seats_of
 from harness import STORY, steadily
-from kit import eventually, start
+from kit import eventually
 from page import row
 
-# Longer than a watcher's report takes to reach a guest.
-QUIET_SECONDS = 6
-# The file server's account for the guests.
-NOBODY = 65534
-OPEN_ALERTS = """async () => {
-  const { request } = await import("./api.js");
-  return (await request("/v1/folders")).openAlerts.map(({ article }) => article);
-}"""
-
-
-def article(name):
-    return f"Articles/{name}"
-
-
-def inside(machine, *command):
-    """Markers name their host, so watchers and editors need the machine's name."""
-    variables = [f"{key}={value}" for key, value in machine.environment.items()]
-    return [*machine.launcher(), "env", *variables, *command]
-
-
-def watch(machine, *options):
-    assert machine.run("folder", "add", ".", *options).returncode == 0
-    start(inside(machine, "byline", "folder", "watch"), stdout=subprocess.DEVNULL)
-    eventually("it watches", lambda: machine.byline("folder", "list")["folders"][0]["files"])
-
-
-def watch_share(ada, grace, *names):
-    grace.folder, grace.story = ada.folder, ada.story
-    for name in names:
-        (ada.folder / name).write_text(f"The text of {name}.\n")
-    for machine in (ada, grace):
-        watch(machine, "--share")
-
-
-def watch_copies(ada, grace, *names):
-    for machine in (ada, grace):
-        for name in names:
-            (machine.folder / name).write_text(f"The text of {name}.\n")
-        watch(machine, "--copy", "--markers-excluded")
-
-
-def write_from_afar(path, content):
-    """Replaces a file, as a file server or a sync tool does for another machine."""
-    temporary = path.parent.parent / "arriving"
-    temporary.write_bytes(content)
-    os.chown(temporary, NOBODY, NOBODY)
-    temporary.replace(path)
-
-
-def open_in_word(folder, owner_file, user):
-    """An owner file has the user's name twice: in 8-bit characters, and from byte 54 in UTF-16."""
-    narrow = (bytes([len(user)]) + user.encode()).ljust(54, b"\0")
-    wide = bytes([len(user), 0]) + user.encode("utf-16-le")
-    write_from_afar(folder / owner_file, (narrow + wide).ljust(162, b"\0"))
-    return folder / owner_file
-
-
-@contextlib.contextmanager
-def editing_in_vim(machine, name):
-    """Changes the text in spite of any marker, and yields the function that saves it."""
-    options = ["-Nu", "NONE", "-i", "NONE", "--not-a-term", "-T", "ansi", "--cmd", "set shortmess+=A"]
-    command = inside(machine, "vim", *options, machine.folder / name)
-    vim = start(command, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, bufsize=0)
-    vim.stdin.write(b":call append(1, 'A colleague was here.') | preserve\n")
-    yield lambda: vim.stdin.write(b":write!\n")
-    vim.communicate(b":quit!\n")
-
-
-def alerts_of(machine, name, event=None):
-    alerts = machine.byline("folder", "list")["alerts"]
-    return [
-        one["text"] for one in alerts if one["article"] == article(name) and event in (None, one["event"])
-    ]
-
-
-def is_told(machine, name, event=None):
-    return eventually(
-        f"host {machine.number} has {event} for {name}", lambda: alerts_of(machine, name, event)
-    )[-1]
-
-
-def is_left_alone(mia, name):
-    steadily(f"she has no alert for {name}", lambda: article(name) not in mia.run(OPEN_ALERTS), QUIET_SECONDS)
-
-
-def save_over(machine, name):
-    with editing_in_vim(machine, name) as save:
-        is_told(machine, name, "fileHeld")
-        save()
-        is_told(machine, name, "fileChanged")
-
-
-def sync(name, source, target):
-    if source.folder != target.folder:
-        write_from_afar(target.folder / name, (source.folder / name).read_bytes())
-
-
-def dismiss_alert(mia, name):
-    mia.sees(".card", name, "may")
-    mia.click(".card [data-verb=seen]", "OK")
-    mia.until("the alert ends", lambda: article(name) not in mia.run(OPEN_ALERTS))
+pytestmark = [needs_guest_tools, pytest.mark.lab(hosts=3)]
 
 
 def saving_herself(mia, ada, grace):
@@ -186,7 +100,7 @@ SAVES = [
 ]
 
 
-def share(ada, grace):
+def test_the_watcher_protects_a_guests_saves_on_a_share(ada, grace):
     watch_share(ada, grace, "lead.docx", "column.md", "current.md")
     mia = invite_mia(ada)
     for step in SAVES:
@@ -203,7 +117,7 @@ def being_overwritten_by_a_script(mia, ada, grace):
         dismiss_alert(mia, name)
 
 
-def mounted_share(ada, grace):
+def test_the_watcher_protects_a_guests_saves_on_a_mounted_share(ada, grace):
     """As with a file server, each machine's kernel reports only its own writes."""
     options = "nonempty,attr_timeout=0,entry_timeout=0"
     for machine in (ada, grace):
@@ -214,7 +128,7 @@ def mounted_share(ada, grace):
         step(mia, ada, grace)
 
 
-def copy(ada, grace):
+def test_the_watcher_protects_a_guests_saves_in_a_synced_copy(ada, grace):
     watch_copies(ada, grace, "lead.docx", "column.md", "current.md", "late.md")
     mia = invite_mia(ada)
     for step in [*SAVES, releasing_before_the_sync]:
@@ -225,7 +139,7 @@ def is_waiting(machine, name):
     return [one["who"]["editor"] for one in machine.lock(article(name))["line"]] == ["Mia"]
 
 
-def sleep(ada, grace):
+def test_a_guests_manual_claims_and_requests_outlast_her_closed_page(ada, grace):
     names = ["given.docx", "asked.docx", "awaited.docx"]
     watch_share(ada, grace, *names)
     for name in names:
@@ -316,7 +230,7 @@ def opening_one_of_two(mia, ada, grace):
     mia.check("guest-word-ambiguous")
 
 
-def word(ada, grace):
+def test_words_owner_files_warn_the_holder_and_claim_nothing(ada, grace):
     # The last one's owner file is ~$Editorial.docx.
     editorials = ["01 Editorial.docx", "02 Editorial.docx", "3 Editorial.docx"]
     watch_share(ada, grace, "mayor.docx", "lead.docx", "weather.docx", *editorials)
@@ -328,7 +242,3 @@ def word(ada, grace):
         opening_one_of_two,
     ):
         step(mia, ada, grace)
-
-
-if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (share, mounted_share, copy, sleep, word)})

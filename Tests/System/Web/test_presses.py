@@ -1,9 +1,13 @@
 """The rows of a board change while a button is pressed, or just before."""
 
-from guests import invite_mia
+import pytest
+from guests import invite_mia, needs_guest_tools
 from harness import steadily
 from kit import eventually
 from page import Page, row
+from tools import needs, needs_desktop
+
+pytestmark = needs("chromium")
 
 # The log is written as an event arrives. The list follows in a later task, unless something holds it.
 HAS_HEARD = """async (text) => {
@@ -31,7 +35,8 @@ def held_by(editor, machine):
     return [lock["article"] for lock in machine.byline("locks") if lock["holder"]["editor"] == editor]
 
 
-def mouse(ada, grace):
+@needs_desktop
+def test_a_click_acts_on_the_pressed_article(ada, grace):
     """A new row keeps its distance from a pointer, but a request's card pushes the whole list down."""
     page = Page.on(ada)
     page.sees("#status[data-tone=good]")
@@ -47,7 +52,8 @@ def mouse(ada, grace):
     assert sorted(held_by("Ada", ada)) == ["ferry", "weather"]
 
 
-def keyboard(ada, grace):
+@needs_desktop
+def test_a_key_acts_on_the_focused_article(ada, grace):
     page = Page.on(ada)
     page.sees("#status[data-tone=good]")
     free_rows(page, grace, "ferry", "lead")
@@ -61,7 +67,9 @@ def keyboard(ada, grace):
     grace.sees("Ada", article="ferry")
 
 
-def finger(ada, grace):
+@needs_guest_tools
+@pytest.mark.lab(hosts=3)
+def test_a_tap_acts_on_the_tapped_article(ada, grace):
     """Each new row above moves a neighbour's Claim to the place of the one that she means."""
     ada.watch_folder()
     mia = invite_mia(ada)
@@ -76,7 +84,3 @@ def finger(ada, grace):
     claim_meanwhile(mia, grace, "diary")
     mia.click_at(point)
     steadily("a tap just after the move takes no other article", lambda: held_by("Mia", grace) == ["lead"], 2)
-
-
-if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (mouse, keyboard, finger)})

@@ -3,8 +3,11 @@
 import shutil
 
 from harness import STORY
-from kit import eventually
+from own_board import use_own_home
 from page import Page, row
+from tools import needs, needs_desktop
+
+pytestmark = [needs("chromium"), needs_desktop]
 
 GREEN, AMBER = "#status[data-tone=good]", "#status[data-tone=warning]"
 IS_IN_VIEW = """(selector) => {
@@ -12,13 +15,6 @@ IS_IN_VIEW = """(selector) => {
   const { x, top, bottom } = element.getBoundingClientRect();
   return [top + 2, bottom - 2].every((y) => document.elementFromPoint(x + 2, y) === element);
 }"""
-
-
-def use_own_home(machine):
-    """Restarts the daemon, whose folder dialog then searches the machine's scratch directory."""
-    machine.stop_daemon()
-    machine.start_daemon(**machine.environment)
-    eventually("they meet", machine.sees_both)
 
 
 def without_folder(machine):
@@ -53,7 +49,7 @@ def use_typed(page, path):
     page.click("dialog [data-verb=use]")
 
 
-def moved(ada, grace):
+def test_a_moved_folder_is_found_and_adopted(ada, grace):
     use_own_home(ada)
     ada.watch_folder()
     page = Page.on(ada)
@@ -76,7 +72,7 @@ def moved(ada, grace):
     assert paths_of(ada) == [str(new)]
 
 
-def unnamed(ada, grace):
+def test_a_folder_that_has_lost_its_name_is_repaired(ada, grace):
     """A power cut has emptied the file with the folder's name."""
     use_own_home(ada)
     ada.watch_folder()
@@ -111,7 +107,7 @@ def declining(page):
     page.sees_no("#declined li")
 
 
-def late(ada, grace):
+def test_a_late_folder_is_offered_when_it_arrives(ada, grace):
     grace.watch_folder()
     without_folder(ada)
     page = Page.on(ada)
@@ -140,7 +136,7 @@ def late(ada, grace):
     sees_watched(real, page, grace)
 
 
-def parent(ada, grace):
+def test_the_real_folder_replaces_a_wrongly_chosen_parent(ada, grace):
     """She takes the folder's future parent for the folder."""
     grace.watch_folder()
     without_folder(ada)
@@ -182,7 +178,7 @@ def refusals(page, ada):
     page.resize(1360, 800)
 
 
-def typed(ada, grace):
+def test_a_typed_path_is_checked_and_can_be_corrected(ada, grace):
     """The first to choose a folder picks its parent, and then corrects that."""
     without_folder(ada)
     real = ada.scratch / "Documents/Articles"
@@ -211,7 +207,3 @@ def typed(ada, grace):
     page.click("dialog [data-verb=use]")
     sees_watched(real, page, grace)
     assert not (real.parent / ".byline").exists()
-
-
-if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (moved, unnamed, late, parent, typed)})

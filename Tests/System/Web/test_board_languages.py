@@ -4,14 +4,17 @@ import json
 import re
 import subprocess
 
-from board import PLAN, ask, fork, on_document, revision
-from board_folders import use_own_home
+from conflicts import revision
 from first_run import Desktop
 from guests import enable_seats, let_go, link_for
 from harness import STORY
 from kit import eventually, start
+from own_board import PLAN, ask, fork, on_document, use_own_home
 from page import Page, row
 from pseudo_language import Walk, words_in
+from tools import needs, needs_desktop
+
+pytestmark = [needs("chromium"), needs_desktop]
 
 NAMES = "Ada Grace Mia host The Daily Example Articles story.md plan.odt ferry lead probe browser"
 # The browser words lists, durations and dates. A policy and a protocol keep their names.
@@ -73,7 +76,7 @@ def walk_through_people(page, walk):
     walk.check_dialog("guests", ".list")
 
 
-def board(ada, grace):
+def test_the_board_is_translated_and_fits_a_phone(ada, grace):
     set_language(ada, "de")
     ada.watch_folder()
     page, walk = walk_on_board(ada)
@@ -119,7 +122,7 @@ def merge_summary(machine, language=None):
     return json.loads(report)["summary"]
 
 
-def documents(ada, grace):
+def test_the_dialogs_of_documents_are_translated_and_fit_a_phone(ada, grace):
     set_language(ada, "de")
     use_own_home(ada)
     fork(ada, grace, ["approves"], ["debates", "Friday"])
@@ -156,7 +159,7 @@ class GermanBrowser(Page):
     options = f"{Page.options} --accept-lang=de-DE"
 
 
-def guest(ada, grace):
+def test_a_guests_board_follows_her_browsers_language(ada, grace):
     """Her browser is German, and her host's daemon is English."""
     ada.watch_folder()
     enable_seats(ada)
@@ -189,7 +192,7 @@ def guest(ada, grace):
     page.sees("#outcome", "You now hold")
 
 
-def setup(ada, _grace):
+def test_the_first_run_is_translated_and_fits_a_phone(ada):
     page = Desktop(ada, {"LC_MESSAGES": "de_DE.UTF-8"}).choose_in_menu()
     page.sees("#welcome")
     walk = Walk(page, NAMES)
@@ -202,7 +205,7 @@ def setup(ada, _grace):
     walk.check("recovery", "#sheet")
 
 
-def desktop(ada, _grace):
+def test_the_daemon_learns_her_sessions_language_unless_she_has_chosen_one(ada):
     """Her daemon starts without her session's locale."""
     session = Desktop(ada, {"LC_MESSAGES": "de_DE.UTF-8"})
 
@@ -223,7 +226,7 @@ def desktop(ada, _grace):
     page.until("her own choice stays", lambda: page.run("() => document.documentElement?.lang") == "es")
 
 
-def choice(ada, grace):
+def test_she_chooses_her_language_on_the_board(ada, grace):
     grace.byline("claim", "lead", "--wait")
     page = Page.on(ada)
     choose_language(page, "de")
@@ -239,7 +242,3 @@ def choice(ada, grace):
     choose_language(page, "")
     sees_language(page, "en")
     page.sees("#status", "Connected to Grace")
-
-
-if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (board, documents, guest, setup, desktop, choice)})

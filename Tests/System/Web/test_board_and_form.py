@@ -2,10 +2,13 @@
 
 import contextlib
 
+from cms_desk import ARTICLE, Desk
+from forms import needs_form_tools
 from harness import steadily
-from lone_editor import ARTICLE, Desk
 from page import row
 from seats import BAR
+
+pytestmark = needs_form_tools
 
 # Longer than the daemon keeps the session of a page that has gone.
 BEYOND_GRACE_SECONDS = 12
@@ -33,7 +36,7 @@ def ends_with_her_page(page, ada, grace):
     assert not page.errors, page.errors
 
 
-def take_back(ada, grace):
+def test_a_lock_that_she_takes_back_ends_with_the_page_that_edits_it(ada, grace):
     page = Desk.of(ada, grace)
     page.open("checks&load")
     page.fill("textarea", "Not saved yet.")
@@ -64,7 +67,7 @@ def held_by_grace(ada, grace):
     return page
 
 
-def take_over(ada, grace):
+def test_a_lock_that_she_takes_over_ends_with_the_page_that_edits_it(ada, grace):
     page = held_by_grace(ada, grace)
     with on_her_board(page, ada):
         page.choose(ARTICLE, "take")
@@ -78,7 +81,7 @@ def take_over(ada, grace):
     ends_with_her_page(page, ada, grace)
 
 
-def ask(ada, grace):
+def test_a_lock_that_she_asks_for_ends_with_the_page_that_edits_it(ada, grace):
     page = held_by_grace(ada, grace)
     page.open("checks&load", "locked")
     with on_her_board(page, ada):
@@ -92,7 +95,7 @@ def ask(ada, grace):
     ends_with_her_page(page, ada, grace)
 
 
-def wait(ada, grace):
+def test_a_lock_that_she_waits_for_ends_with_the_page_that_edits_it(ada, grace):
     page = held_by_grace(ada, grace)
     with on_her_board(page, ada):
         page.choose(ARTICLE, "wait")
@@ -101,7 +104,3 @@ def wait(ada, grace):
         grace.sees("Ada", article=ARTICLE)
     page.open("checks")
     ends_with_her_page(page, ada, grace)
-
-
-if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (take_back, take_over, ask, wait)})

@@ -5,24 +5,18 @@ import subprocess
 import urllib.parse
 
 import compare_window
+import pytest
 from conflicts import document, revision, words_of
 from harness import STORY, steadily
-from kit import ROOT, eventually
-from page import Page, record_opening, row
+from kit import eventually, lab
+from own_board import PLAN, ask, fork, on_document, use_recording_program
+from page import Page, row
 from screen import Screen
+from tools import needs, needs_desktop
 
-LEAD, CAFE, PLAN = "Articles/lead.md", "Articles/2026/Café.md", "Articles/plan.odt"
+pytestmark = [needs("chromium"), needs_desktop]
 
-
-def use_recording_program(machine):
-    """Restarts the daemon on a desktop whose program for texts only notes what it is given."""
-    kinds = ("plain", "markdown", "x-shellscript")
-    opened = record_opening(machine.scratch, *(f"text/{kind}" for kind in kinds), "application/x-desktop")
-    machine.stop_daemon()
-    machine.start_daemon(
-        {**machine.environment, "DISPLAY": ":99", "BYLINE_ALLOW_ORIGIN": "https://cms.example"}
-    )
-    return opened
+LEAD, CAFE = "Articles/lead.md", "Articles/2026/Café.md"
 
 
 def finding(page, ada, grace):
@@ -51,7 +45,7 @@ def finding(page, ada, grace):
     assert len(page.texts(row(LEAD))) == 1
 
 
-def articles(ada, grace):
+def test_she_finds_reserves_and_opens_articles_without_a_terminal(ada, grace):
     opened = use_recording_program(ada)
     page = Page.on(ada)
     page.sees("#none", "articles appear here")
@@ -81,7 +75,7 @@ def articles(ada, grace):
     page.key("Enter")
     eventually("Grace sees her note", lambda: "back at 14:00" in json.dumps(grace.byline("who")))
 
-    subprocess.run([ROOT / "scripts/lab", "cable", "1", "down"], check=True)
+    lab("cable", ada.number, "down")
     page.fill("#find", " ")
     page.sees("#status[data-tone=warning]", "Offline: a colleague may be editing too")
     page.sees(row("harbour strike"), "not confirmed")
@@ -91,7 +85,7 @@ def articles(ada, grace):
     page.check("doctor")
 
 
-def opening(ada, grace):
+def test_the_board_offers_a_claim_if_her_program_reports_nothing(ada, grace):
     """Her program leaves no marker."""
     use_recording_program(ada)
     (ada.folder / "notes.xyz").write_text("Words.\n")
@@ -125,7 +119,7 @@ def ask_for_file_claimed_by_hand(page, ada, grace):
     page.sees_no(".card")
 
 
-def requests(ada, grace):
+def test_she_answers_requests_and_takes_an_article_back(ada, grace):
     ada.watch_folder()
     page = Page.on(ada)
     for article in (STORY, "ferry"):
@@ -164,8 +158,9 @@ def requests(ada, grace):
     grace.sees("Ada", article="ferry")
 
 
-def last_majority(ada, _grace):
-    """The newsroom's policy is quorum. Only the daemon knows what the removal does to the voters."""
+@pytest.mark.parametrize("policy", ["quorum"])
+def test_a_removals_dialog_shows_that_it_would_block_all_claims(ada):
+    """Only the daemon knows what the removal does to the voters."""
     eventually("both vote", lambda: all(one["votes"] for one in ada.byline("members")))
     page = Page.on(ada)
     page.click("[data-editor=Grace]")
@@ -173,25 +168,7 @@ def last_majority(ada, _grace):
     page.sees("dialog .consequences", "nobody could claim")
 
 
-def fork(ada, grace, own, other):
-    """Both save another text of the plan, and a sync tool puts Grace's beside Ada's."""
-    for machine in (ada, grace):
-        (machine.folder / "plan.odt").write_bytes(document("debates"))
-        machine.watch_folder()
-    for machine, words in ((ada, own), (grace, other)):
-        machine.byline("claim", "plan.odt", "--wait")
-        eventually("the first text is kept", lambda one=machine: one.byline("versions", "plan.odt"))
-        (machine.folder / "plan.odt").write_bytes(document(*words))
-        saved = revision(*words)
-        for one in (ada, grace):
-            eventually("the save is known", lambda one=one, saved=saved: saved in str(one.lock(PLAN)))
-        machine.byline("release", "plan.odt")
-    (ada.folder / ".download").write_bytes(document(*other))
-    (ada.folder / ".download").rename(ada.folder / "plan.sync-conflict-20260115-091200-ABCDEFG.odt")
-    eventually("the conflict file is found", lambda: "conflictFile" in json.dumps(ada.byline("conflicts")))
-
-
-def overlap(ada, grace):
+def test_overlapping_changes_are_compared_and_marked_as_resolved(ada, grace):
     with Screen(ada.scratch, ada.environment) as screen:
         ada.stop_daemon()
         ada.start_daemon(**screen.environment)
@@ -216,7 +193,7 @@ def overlap(ada, grace):
         assert "approves" in words_of(ada.folder / "plan.odt") and ada.byline("conflicts") == []
 
 
-def texts(ada, grace):
+def test_she_merges_two_texts_and_restores_and_deletes_versions(ada, grace):
     fork(ada, grace, ["approves"], ["debates", "&lt;img src=x&gt;Friday"])
     page = Page.on(ada)
     page.sees(row(PLAN), "two texts: yours and Grace's", "Merge")
@@ -261,22 +238,7 @@ def texts(ada, grace):
     assert revision("debates") not in json.dumps(ada.byline("versions", PLAN))
 
 
-def ask(machine, path, body=None, *options, language=None):
-    """Returns the status and the text of a response from the board's port, or from the socket."""
-    sent = [] if body is None else ["--json", json.dumps(body)]
-    sent += ["-H", f"Accept-Language: {language}"] if language else []
-    where = options or ("--unix-socket", machine.home / "byline.sock")
-    command = ["curl", "-s", "-w", "\n%{http_code}", *where, *sent, f"http://127.0.0.1:7948{path}"]
-    output = subprocess.check_output([ROOT / "scripts/lab", "exec", str(machine.number), *command], text=True)
-    text, _, status = output.rpartition("\n")
-    return int(status), text
-
-
-def on_document(article, verb):
-    return f"/v1/documents/{article.replace('/', '%2F')}/{verb}"
-
-
-def limits(ada, _grace):
+def test_the_file_routes_reach_only_documents_and_serve_no_other_origin(ada):
     opened = use_recording_program(ada)
     secret = ada.scratch / "secret.md"
     secret.write_text("A secret.\n")
@@ -350,8 +312,3 @@ def limits(ada, _grace):
     assert not opened.exists()
     assert ask(ada, on_document(STORY, "open"), {}, *own)[0] == 200
     eventually("her program gets it", lambda: opened.exists() and opened.read_text() == f"{ada.story}\n")
-
-
-if __name__ == "__main__":
-    scenarios = (articles, opening, requests, last_majority, texts, overlap, limits)
-    main({scenario.__name__: scenario for scenario in scenarios})

@@ -3,13 +3,28 @@
 import json
 import os
 
-from guest_files import dismiss_alert, open_in_word, save_over, watch_share
-from guests import GATEWAY, GUEST_HOST, LAB, claim, let_go, link_for, release, sign_in, sign_out
+import pytest
+from guest_shares import dismiss_alert, open_in_word, save_over, watch_share
+from guests import (
+    GATEWAY,
+    GUEST_HOST,
+    LAB,
+    claim,
+    let_go,
+    link_for,
+    needs_guest_tools,
+    release,
+    sign_in,
+    sign_out,
+)
 from harness import STORY
 from page import row
 from screen import Screen
 from seats import LEAD, SITE, serve_cms, write
+from tools import needs
 from webkit import WebKit
+
+pytestmark = [needs_guest_tools, needs("WebKitWebDriver"), pytest.mark.lab(hosts=3)]
 
 
 def giving(mia, ada, grace):
@@ -65,7 +80,7 @@ def working_in_word(mia, ada, grace):
     grace.sees_free(LEAD)
 
 
-def webkit(ada, grace):
+def test_a_guest_works_for_a_day_in_webkit(ada, grace):
     store = serve_cms(ada, grace)
     watch_share(ada, grace, "lead.docx")
     lab = {name: os.environ[name] for name in ("LAB_NAME", "BYLINE_BIN", "PATH")}
@@ -78,7 +93,3 @@ def webkit(ada, grace):
             step(mia, ada, grace)
         sign_out(mia)
     assert json.loads((store / "mayor.json").read_text())["text"] == "the mayor said"
-
-
-if __name__ == "__main__":
-    main({"webkit": webkit})

@@ -1,115 +1,104 @@
-# shellcheck shell=bash
-# Assigns each suite to a tier of scripts/test. A suite is a Swift test target, or one suite of LabTests.
-# A suite that no table names runs in --lab.
+# shellcheck shell=bash disable=SC2154 # scripts/test sets the variables
+# What each tier of scripts/test runs. Tests/System/pytest.ini describes the marks.
 
-# The tier --long; the default tier is its quick tests outside LabTests.
-# Add a suite only if load cannot fail it, apart from its tests with the trait `.timed`.
-allow_list=(
-    BylinedTests ClientTests CommandTests DiscoveryTests DoctorTests DocumentsTests FoldersTests HooksTests LanguageServerTests
-    LocalAPITests LogindTests ManualTests NewsroomTests NotificationsTests DaemonTests ReduxTests ReleaseTests
-    LanguagesTests PairingTests
-    ReplicationTests SeatsTests SimulatorTests StorageTests TidyTests TransportTests VocabularyTests WebTests WireTests
-    LabTests.LabSuite/Upgrades LabTests.LabSuite/UpgradedGuestsAndConflicts
-)
+isolated=$root/scripts/test.d/isolated
+# Each subject's Swift targets that have tests with the trait `.timed`.
+declare -A timed=([Desktop]='LogindTests NotificationsTests' [Folders]=FoldersTests
+    [Interfaces]='DaemonTests HooksTests ManualTests' [Network]='DiscoveryTests TransportTests')
 
-# The suites of LabTests that only --all runs.
-release_suites=(
-    # They install the shipped programs.
-    Package SystemService
-    # They need a server, or the whole machine.
-    FileServer OfficeOnSMB Metrics ManyTabs GatewayBehindProxy
-    # Slow variants of the network.
-    SecondSite SecondSiteQuorum HomeOffices HomeOfficesQuorum Firewalls Snooping DoctorFirewallTools KillSwitch
-    # LibreOffice in its other formats, dialogs and faults.
-    OfficeVariants
-)
-
-# The suites that --all runs in scripts/release/debian13.
-debian13_suites() { echo OfficeHandover OfficeSafety OfficeVariants OfficeDesktops DesktopPrograms Package; }
-
-# is_among WORD OTHER...
 is_among() { [[ " ${*:2} " == *" $1 "* ]]; }
-
-# These suites load every core, or LibreOffice must save in them within the 5 s of a hand-over.
-runs_alone() {
-    is_among "${1#*/}" Contract ManyTabs FileServer OfficeHandover OfficeOnSMB OfficeSafety OfficeVariants Package \
-        VSCode
-}
-
-mostly_waits() {
-    is_among "${1%%.*}" LabTests LocalAPITests HooksTests NotificationsTests LogindTests WebTests \
-        || has_timed_tests "$1"
-}
-
-has_timed_tests() {
-    is_among "${1#*/}" DiscoveryTests TransportTests Upgrades \
-        || grep -rqsE --include='*.swift' '(^|[ (])\.timed\b' Tests/*/"$1"
-}
-
-all_subjects() { find "${root:?}/Tests/System/LabTests" -mindepth 2 -name '*Tests.swift' -printf '%P\n' | cut -d/ -f1 | sort -u; }
-
-# subject_named WORD: prints the subject with this name in any letter case.
+all_subjects() { basename -a "$root"/Tests/System/[[:upper:]]*/ | grep -vxE 'Canaries|Packaging'; }
 subject_named() {
+    [[ $tier == lab ]] || die "'$1' is not an option: put --lab, -k or --filter before it" 64
     all_subjects | grep -ixF -- "$1" || die "'$1' is not a subject: choose from $(all_subjects | xargs)" 64
 }
 
-# subject_of SUITE: prints the subject under which --lab runs it.
-subject_of() {
-    local subject=
-    case $1 in
-        LabTests.*)
-            subject=$(grep -lE "^(    )?(@Suite.* )?struct ${1##*[./]}\b" Tests/System/LabTests/*/*Tests.swift \
-                | awk -F / 'NR == 1 { print $4 }') || true
-            ;;
-        DiscoveryTests | TransportTests | WireTests) subject=Network ;;
-        LanguageServerTests | LogindTests | NotificationsTests) subject=Desktop ;;
-        DoctorTests) subject=Doctor ;;
-        DocumentsTests | FoldersTests) subject=Folders ;;
-        ReleaseTests | StorageTests) subject=Installation ;;
-        NewsroomTests | ReplicationTests | SimulatorTests) subject=Locks ;;
-        PairingTests | SeatsTests) subject=Members ;;
-    esac
-    echo "${subject:-Interfaces}"
-}
+swift_tests() { "${nice[@]}" "$isolated" "$test_build"/*.xctest --testing-library swift-testing --no-parallel "$@"; }
+node_tests() { "$isolated" scripts/test.d/node-tests "$@"; }
+with_programs() { BYLINE_BIN=${BYLINE_BIN:-$test_build} "$@"; }
+pytest() { with_programs "$isolated" /usr/bin/python3 -B -m pytest -c Tests/System/pytest.ini -q "$@"; }
+pytest_if_any() { pytest "$@" || (($? == 5)); } # 5: its marks choose no test
+simulate() { part "simulate $*" "${nice[@]}" "$test_build/simulate" "$@"; }
+targets() { for target in $1; do part "$target" swift_tests --filter "^${target}[.]"; done; }
+# What keeps a core busy yields to tests with deadlines. Without those, any other load would starve it.
+computing() { nice=(nice -n "$((${BYLINE_TIMED_TESTS:-0} * 19))") && "$@"; }
 
-# is_in_tier SUITE TIER [SUBJECT...]
-is_in_tier() {
-    local suite=$1
-    # It needs programs that only Debian 13 has.
-    [[ $suite != */OfficeDesktops ]] || return 1
-    case $2 in
-        default | quick) [[ $suite != LabTests.* ]] && is_among "$suite" "${allow_list[@]}" ;;
-        long) is_among "$suite" "${allow_list[@]}" ;;
-        lab)
-            if is_among "${suite#*/}" "${release_suites[@]}"; then return 1; fi
-            if is_among "$suite" "${allow_list[@]}" && ! has_timed_tests "$suite"; then return 1; fi
-            is_among "$(subject_of "$suite")" "${@:3}"
-            ;;
-        all) return 0 ;;
+run_simulators() {
+    case $tier in
+        default) simulate --mixed --seeds 5; simulate documents --seeds 3 ;;
+        quick | long)
+            simulate --mixed --seeds 200; simulate documents --seeds 100; simulate documents --conflicts --seeds 15 ;;
+        all)
+            simulate --mixed --seeds 2000 --coverage=require &
+            part 'dependent package' "${nice[@]}" scripts/release/check-dependent-package &
+            simulate --planted fast; simulate documents --planted
+            simulate documents --seeds 500; simulate documents --conflicts --seeds 100
+            wait ;;
     esac
 }
 
-# left_out_by TIER: describes the tests of the other tiers.
-left_out_by() {
-    case $1 in
-        quick) echo 'the earlier releases, the demo, the canaries, and the tiers --lab and --all' ;;
-        default) echo 'the slow and long tests, most seeds and the earlier releases (all in --long), --lab and --all' ;;
-        long) echo "the tiers --lab ($(all_subjects | xargs)) and --all" ;;
-        lab) echo 'the tier --long, and the suites that need --all' ;;
-    esac
+run_script_tests() {
+    [[ $tier != long ]] || part 'earlier releases' pytest Tests/System/Installation -m long -n "$(nproc)"
+    part 'ComparisonTests' pytest Tests/Editing/ComparisonTests --ignore Tests/Editing/ComparisonTests/office
+    part 'Packaging' pytest Tests/System/Packaging -m 'not package'
+    node_part 'BoardTests' node_tests Tests/Web/BoardTests/*.test.mjs
+    node_part 'VSCodeTests' with_programs node_tests Tests/Editing/VSCodeTests/*.test.mjs
+    is_among "$tier" long all || return 0
+    node_part "the last release's JavaScript tests" "$isolated" node Tests/Web/WebTests/redux/last-release.mjs
 }
 
-# Reads the names of tests, and prints their suites. Those with the most tests come first.
-suites_of() {
-    sed -nE 's#^(LabTests[.]\w+/\w+)/.*#\1#p; t; s#^(LabTests[.]\w+|\w+)[./(].*#\1#p' \
-        | sort | uniq -c | sort -rn | awk '{ print $2 }'
-}
-
-# check_allow_list SUITES: fails if a renamed suite has left the tier --long.
-check_allow_list() {
-    local suite
-    for suite in "${allow_list[@]}"; do
-        grep -qxF "$suite" <<<"$1" || die "$suite has no tests: correct the allow list in scripts/test.d/tiers.sh"
+# Of the Swift targets that compute, the largest takes as long as the rest. Those that mostly wait share four jobs.
+run_side_by_side() {
+    local target chosen='' busy=() lanes=() count=0 waiting="${timed[*]} LocalAPITests WebTests"
+    for subject in "${subjects[@]}"; do chosen+=" ${timed[$subject]:-}"; done
+    for target in $(swift_tests --list-tests | cut -d. -f1 | sort | uniq -c | sort -rn | awk '{ print $2 }'); do
+        [[ $tier != lab ]] || is_among "$target" "$chosen" || continue
+        if is_among "$target" "$waiting"; then lanes[count++ % 4]+=" $target"; else busy+=("$target"); fi
     done
-    echo "${#allow_list[@]} suites"
+    for lane in "${lanes[@]}"; do targets "$lane" & done
+    computing targets "${busy[0]:-}" &
+    computing targets "${busy[*]:1}" &
+    computing run_simulators &
+    is_among "$tier" lab all || run_script_tests &
+    if is_among "$tier" default long; then part 'demo' with_programs env PATIENCE=12 scripts/demo; fi
+    wait
+}
+
+run_subject() {
+    part "$1" pytest_if_any "Tests/System/$1" -m "$marks and not alone" -n "$((2 * $(nproc)))"
+    part "$1, alone" pytest_if_any "Tests/System/$1" -m "$marks and alone"
+    case $1 in
+        Interfaces) BYLINE_MODULES_ARE_BUILT=1 part 'DocC' scripts/docs; part 'demo' with_programs scripts/demo ;;
+        Desktop) part 'LibreOffice' pytest Tests/Editing/{ComparisonTests/office,LibreOfficeTests} ;;
+    esac
+}
+
+run_release_steps() {
+    run_script_tests
+    part 'instructions' scripts/bench instructions
+    part 'default tier, plain build' env --unset=BYLINE_TEST_BUILD scripts/test
+    if are_installed 'minimal Debian 12'; then part 'Debian 12: demo and default tier' scripts/release/debian12; fi
+    if are_installed 'minimal Debian unstable'; then part "Debian's Swift" scripts/release/debian-unstable; fi
+    if are_installed 'newest Node'; then
+        part 'newest Node' node_tests --node .build/newest/bin/node Tests/Web/{WebTests/redux,BoardTests}/*.test.mjs
+    fi
+    part 'swift test' env --unset=BYLINE_{BIN,EVERY_RELEASE,{LONG,TIMED}_TESTS} \
+        bash -c 'source scripts/lib.sh && swiftpm build && swiftpm test'
+    part 'Debian 13' scripts/release/debian13 "$isolated" python3 -B -m pytest Tests/System -q -m debian13
+    part 'packages' bash -ec 'rm -rf .build/packages; scripts/package .build/packages
+        REVISION=2 scripts/package --rpm .build/packages/newer'
+    part 'packages, installed' pytest Tests/System/Packaging -m package
+    part 'installation from a clone' env --unset=BYLINE_BIN /usr/bin/python3 -B Tests/System/Packaging/from_clone.py
+    are_installed 'oldest libraries' || return 0 # those of Ubuntu 22.04
+    part 'Python 3.10' "$isolated" .build/oldest/bin/python3 -B Tests/System/Packaging/oldest_python.py
+    export LD_PRELOAD=$root/.build/oldest/lib/libsqlite3.so.0
+    part 'SQLite 3.37: Swift' swift_tests --filter '^(StorageTests|ReleaseTests)[.]'
+    part 'SQLite 3.37: upgrades' pytest Tests/System/Installation/test_upgrades.py -n "$(nproc)"
+}
+
+run_tier() {
+    run_side_by_side
+    if is_among "$tier" default long all; then part 'canaries' pytest Tests/System/Canaries; fi
+    for subject in "${subjects[@]}"; do run_subject "$subject"; done
+    [[ $tier != all ]] || (run_release_steps)
 }

@@ -1,12 +1,16 @@
 # shellcheck shell=bash
-# The tools that each tier and subject of scripts/test needs, beyond those of scripts/bootstrap.
+# The tools that each tier and subject of scripts/test needs, beyond those of scripts/bootstrap, and the linters.
 
 # packages_of GROUP...: prints the Debian packages of tiers, of subjects, and of the groups that they share.
 packages_of() {
     local group
     for group; do
         case $group in
-            quick) echo gettext shellcheck python3-venv nodejs node-redux zsh fish zbar-tools binutils ;;
+            lab) echo python3-pytest{,-xdist,-timeout} ;;
+            quick)
+                packages_of lab
+                echo gettext shellcheck python3-venv nodejs node-redux zsh fish zbar-tools binutils
+                ;;
             default | long) packages_of quick && echo chromium vim xdg-utils python3-gi node-react-dom esbuild ;;
             all)
                 packages_of default
@@ -55,8 +59,14 @@ install_release_systems() {
 # An earlier run may have installed a version that is no longer the newest.
 install_newest_node() { rm -rf .build/newest && need_conda_packages .build/newest nodejs; }
 
-# Whether to run the tests that need Node 18, the first version with fetch. In CI they run, and fail without it.
-runs_node_tests() { [[ ${CI:-} == true ]] || node -e 'process.exit(+(parseInt(process.versions.node) < 18))' 2>/dev/null; }
+# node_part NAME COMMAND...: a part that needs Node 18, the first version with fetch. In CI it fails without it.
+node_part() {
+    if [[ ${CI:-} == true ]] || node -e 'process.exit(+(parseInt(process.versions.node) < 18))' 2>/dev/null; then
+        part "$@"
+    else
+        skip "$1" 'needs Node 18 or later'
+    fi
+}
 
 # attempt_installation NAME COMMAND...: only in CI is the command's failure an error.
 attempt_installation() {
@@ -73,7 +83,7 @@ attempt_installation() {
 }
 
 # install_tools NAME COMMAND...: every run must learn again which tools are missing.
-install_tools() { run_part "$1" attempt_installation "$@"; }
+install_tools() { part "$1" attempt_installation "$@"; }
 
 are_installed() { [[ $(last_line_of "$1") == installed ]]; }
 
@@ -100,4 +110,18 @@ install_tier_tools() {
     install_tools 'newest Node' install_newest_node
     install_tools 'minimal Debian 12' scripts/release/debian12 --install
     install_tools 'minimal Debian unstable' scripts/release/debian-unstable --install
+}
+
+check_format() { swift_sources | xargs -0 swift format lint --strict --parallel && echo 'correct'; }
+
+run_linters() {
+    part 'format (scripts/format fixes it)' check_format
+    install_tools 'linters' scripts/lint --install
+    are_installed 'linters' || return 0
+    part 'scripts/lint' scripts/lint
+    if [[ -e .build/lint/node/packages ]]; then
+        node_part "the manual's JavaScript" node_tests Tests/Web/WebTests/redux/manual-types.mjs
+    else
+        skip "the manual's JavaScript" 'needs micromamba'
+    fi
 }

@@ -3,9 +3,7 @@
 import json
 import subprocess
 import sys
-import unittest
 
-from canary import Canary
 from harness import STORY
 from kit import ROOT, start
 
@@ -43,38 +41,38 @@ def shown(newsroom):
     return described["emblem"], described["text"], *described["actions"].values()
 
 
-class Situations(unittest.TestCase):
-    def test_a_badge_follows_the_table(self):
-        self.assertEqual({situation: shown(newsroom_in(situation)) for situation in SNAPSHOTS}, TABLE)
-
-    def test_a_claim_that_waits_for_a_majority_can_be_withdrawn(self):
-        snapshot = SNAPSHOTS["minority"]
-        ada = next(member for member in snapshot["presence"] if member["self"])
-        pending = snapshot["locks"][0] | {"state": "pending", "holder": ada}
-        self.assertEqual(shown(newsroom_in("minority", pending))[2:], ("Withdraw",))
-
-    def test_only_a_take_over_anyway_that_is_still_offered_sends_offline(self):
-        first_in, all_is_well = newsroom_in("firstIn"), newsroom_in("allIsWell")
-        anyway, take = (list(badge(ARTICLE, one)["actions"])[-1] for one in (first_in, all_is_well))
-        self.assertTrue(request_of(anyway, ARTICLE, first_in)[1]["offline"])
-        self.assertFalse(request_of(take, ARTICLE, all_is_well)[1]["offline"])
-        self.assertIsNone(request_of(anyway, ARTICLE, all_is_well))
-        self.assertIsNone(request_of(take, ARTICLE, first_in))
+def test_a_badge_follows_the_table():
+    assert {situation: shown(newsroom_in(situation)) for situation in SNAPSHOTS} == TABLE
 
 
-class Feed(Canary):
-    def test_the_menu_takes_over_from_a_colleague_who_has_shut_down_with_unsaved_changes(self):
-        ada, grace = self.newsroom("Ada", "Grace")
-        grace.byline("claim", STORY)
-        grace.byline("unsaved", STORY)
-        ada.sees("Grace", "unsaved")
-        grace.stop_daemon()
-        pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True, "bufsize": 1}
-        feed = start([sys.executable, "-B", FEED], env=ada.environment, **pipes)
-        uri = ada.story.as_uri()
-        print(json.dumps([["follow", uri]]), file=feed.stdin)
-        badges = (json.loads(line)["badges"][uri] for line in feed.stdout)
-        offline = next(one for one in badges if one["text"] == "Grace (offline, has unsaved changes)")
-        take = next(action for action, label in offline["actions"].items() if label == TAKE)
-        print(json.dumps([[take, uri]]), file=feed.stdin)
-        ada.sees("Ada")
+def test_a_claim_that_waits_for_a_majority_can_be_withdrawn():
+    snapshot = SNAPSHOTS["minority"]
+    ada = next(member for member in snapshot["presence"] if member["self"])
+    pending = snapshot["locks"][0] | {"state": "pending", "holder": ada}
+    assert shown(newsroom_in("minority", pending))[2:] == ("Withdraw",)
+
+
+def test_only_a_take_over_anyway_that_is_still_offered_sends_offline():
+    first_in, all_is_well = newsroom_in("firstIn"), newsroom_in("allIsWell")
+    anyway, take = (list(badge(ARTICLE, one)["actions"])[-1] for one in (first_in, all_is_well))
+    assert request_of(anyway, ARTICLE, first_in)[1]["offline"]
+    assert not request_of(take, ARTICLE, all_is_well)[1]["offline"]
+    assert request_of(anyway, ARTICLE, all_is_well) is None
+    assert request_of(take, ARTICLE, first_in) is None
+
+
+def test_the_menu_takes_over_from_a_colleague_who_has_shut_down_with_unsaved_changes(loopback):
+    ada, grace = loopback.newsroom("Ada", "Grace")
+    grace.byline("claim", STORY)
+    grace.byline("unsaved", STORY)
+    ada.sees("Grace", "unsaved")
+    grace.stop_daemon()
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True, "bufsize": 1}
+    feed = start([sys.executable, "-B", FEED], env=ada.environment, **pipes)
+    uri = ada.story.as_uri()
+    print(json.dumps([["follow", uri]]), file=feed.stdin)
+    badges = (json.loads(line)["badges"][uri] for line in feed.stdout)
+    offline = next(one for one in badges if one["text"] == "Grace (offline, has unsaved changes)")
+    take = next(action for action, label in offline["actions"].items() if label == TAKE)
+    print(json.dumps([[take, uri]]), file=feed.stdin)
+    ada.sees("Ada")

@@ -2,9 +2,9 @@
 
 import subprocess
 
-from canary import Canary, needs
 from harness import STORY
 from kit import eventually, start
+from tools import needs
 
 TEXT = "The council %s the budget.\n\nThe mayor is away.\n\nIt meets on %s.\n"
 
@@ -23,47 +23,47 @@ def replace(path, text):
     download.rename(path)
 
 
-class Files(Canary):
-    @needs("/usr/bin/vim")
-    def test_vim_claims_a_file_until_it_quits(self):
-        ada, grace = self.newsroom("Ada", "Grace")
-        ada.watch_folder()
-        command = [*ada.launcher(), "vim", "--not-a-term", "-u", "NONE", "-N", "-i", "NONE", ada.story]
-        vim = start(
-            command, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.STDOUT, bufsize=0
-        )
-        vim.stdin.write(b":normal A It was close.\n")
-        grace.sees("Ada", "unsaved")
-        self.assertEqual(grace.run("claim", STORY).returncode, 3)
-        vim.stdin.write(b":w\n")
-        ada.sees_written("First draft. It was close.")
-        grace.sees_save(ada)
-        vim.stdin.write(b":q\n")
-        grace.sees_free()
-        sees_kept(ada)
+@needs("vim")
+def test_vim_claims_a_file_until_it_quits(loopback):
+    ada, grace = loopback.newsroom("Ada", "Grace")
+    ada.watch_folder()
+    command = [*ada.launcher(), "vim", "--not-a-term", "-u", "NONE", "-N", "-i", "NONE", ada.story]
+    vim = start(
+        command, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.STDOUT, bufsize=0
+    )
+    vim.stdin.write(b":normal A It was close.\n")
+    grace.sees("Ada", "unsaved")
+    assert grace.run("claim", STORY).returncode == 3
+    vim.stdin.write(b":w\n")
+    ada.sees_written("First draft. It was close.")
+    grace.sees_save(ada)
+    vim.stdin.write(b":q\n")
+    grace.sees_free()
+    sees_kept(ada)
 
-    def test_two_texts_are_merged(self):
-        ada, grace = machines = self.newsroom("Ada", "Grace")
+
+def test_two_texts_are_merged(loopback):
+    ada, grace = machines = loopback.newsroom("Ada", "Grace")
+    for machine in machines:
+        machine.story.write_text(TEXT % ("debates", "Monday"))
+        machine.watch_folder()
+    for author, words in ((ada, ("approves", "Monday")), (grace, ("debates", "Friday"))):
+        author.byline("claim", STORY, "--wait")
+        sees_kept(author)
+        replace(author.story, TEXT % words)
         for machine in machines:
-            machine.story.write_text(TEXT % ("debates", "Monday"))
-            machine.watch_folder()
-        for author, words in ((ada, ("approves", "Monday")), (grace, ("debates", "Friday"))):
-            author.byline("claim", STORY, "--wait")
-            sees_kept(author)
-            replace(author.story, TEXT % words)
-            for machine in machines:
-                machine.sees_save(author)
-            author.byline("release", STORY)
-            for machine in machines:
-                machine.sees_free()
-        conflict_file = ada.folder / "story.sync-conflict-20260115-091200-ABCDEFG.md"
-        replace(conflict_file, grace.story.read_text())
+            machine.sees_save(author)
+        author.byline("release", STORY)
+        for machine in machines:
+            machine.sees_free()
+    conflict_file = ada.folder / "story.sync-conflict-20260115-091200-ABCDEFG.md"
+    replace(conflict_file, grace.story.read_text())
 
-        def has_base():
-            texts = [text for conflict in ada.byline("conflicts") for text in conflict["texts"]]
-            return any(text["place"] == "conflictFile" and text.get("base") for text in texts)
+    def has_base():
+        texts = [text for conflict in ada.byline("conflicts") for text in conflict["texts"]]
+        return any(text["place"] == "conflictFile" and text.get("base") for text in texts)
 
-        eventually("the conflict file is listed with its base", has_base)
-        self.assertTrue(ada.byline("merge", ada.story, "--yes")["merged"])
-        self.assertEqual(ada.story.read_text(), TEXT % ("approves", "Friday"))
-        eventually("the conflict ends", lambda: not conflict_file.exists() and not ada.byline("conflicts"))
+    eventually("the conflict file is listed with its base", has_base)
+    assert ada.byline("merge", ada.story, "--yes")["merged"]
+    assert ada.story.read_text() == TEXT % ("approves", "Friday")
+    eventually("the conflict ends", lambda: not conflict_file.exists() and not ada.byline("conflicts"))

@@ -1,4 +1,4 @@
-"""Opens the homes of each stored format without namespaces. The lab's suite Upgrades checks more."""
+"""Opens the homes of each stored format without namespaces. The subject Installation checks more."""
 
 import contextlib
 import json
@@ -6,7 +6,7 @@ import sqlite3
 import tarfile
 import time
 
-from canary import Canary, end_children
+import pytest
 from kit import ROOT, meet
 
 
@@ -55,32 +55,24 @@ def stored(output_of):
     }
 
 
-class ReleasedHomes(Canary):
-    maxDiff = None
+@pytest.fixture(params=one_release_of_each_format(), ids=lambda release: release.name)
+def archive(request, policy):
+    with tarfile.open(request.param / f"{policy}.tar.xz") as opened:
+        yield opened
 
-    def test_they_show_what_their_release_showed_and_share_a_new_claim(self):
-        releases = one_release_of_each_format()
-        self.assertTrue(releases)
-        for release in releases:
-            for policy in ("advisory", "quorum"):
-                with (
-                    self.subTest(f"{release.name} {policy}"),
-                    tarfile.open(release / f"{policy}.tar.xz") as archive,
-                ):
-                    self.open_homes(archive)
-                end_children()
 
-    def open_homes(self, archive):
-        shown = json.load(archive.extractfile("shown.json"))
-        machines = {f"home{number}": self.machine(BYLINE_HISTORY_DAYS="3650") for number in (1, 2, 3)}
-        addresses = []
-        for name, machine in machines.items():
-            restore(archive, name, machine.home)
-            machine.start_daemon(BYLINE_PEER=",".join(addresses))
-            addresses.append(machine.address())
-        meet(*machines.values())
-        for name, machine in machines.items():
-            now = stored(lambda command, one=machine: one.byline(*command.split()))
-            self.assertEqual(now, stored(shown[name].get), name)
-        machines["home3"].byline("claim", "weather", "--wait")
-        machines["home1"].sees("Editor 3", article="weather")
+@pytest.mark.parametrize("policy", ["advisory", "quorum"])
+def test_they_show_what_their_release_showed_and_share_a_new_claim(loopback, archive):
+    shown = json.load(archive.extractfile("shown.json"))
+    machines = {f"home{number}": loopback.machine(BYLINE_HISTORY_DAYS="3650") for number in (1, 2, 3)}
+    addresses = []
+    for name, machine in machines.items():
+        restore(archive, name, machine.home)
+        machine.start_daemon(BYLINE_PEER=",".join(addresses))
+        addresses.append(machine.address())
+    meet(*machines.values())
+    for name, machine in machines.items():
+        now = stored(lambda command, one=machine: one.byline(*command.split()))
+        assert now == stored(shown[name].get), name
+    machines["home3"].byline("claim", "weather", "--wait")
+    machines["home1"].sees("Editor 3", article="weather")

@@ -59,7 +59,8 @@ class Watch(Background):
 
     def events(self, name=None, article=None):
         events = map(json.loads, self.stdout.split("\n")[:-1])
-        return [one for one in events if name in (None, one["event"]) and article in (None, one.get("article"))]
+        named = [one for one in events if name in (None, one["event"])]
+        return [one for one in named if article in (None, one.get("article"))]
 
     def once(self, name, article):
         """Waits for an event about an article, which must have come only once."""

@@ -41,8 +41,8 @@ class Machine(kit.Machine):
         self.directory = self.folder
         self.log = self.directory / "bylined.log"
         self.ip = f"10.77.0.{number}" if is_in_lab else "127.0.0.1"
-        # The variables of the daemons that start from now on.
-        self.settings = {}
+        # The variables of the daemons that start from now on, and a command that runs them.
+        self.settings, self.wrapper = {}, []
         # How long a daemon may take to start or to stop. None is the test's patience.
         self.daemon_seconds = 5
         machines.append(self)
@@ -50,8 +50,8 @@ class Machine(kit.Machine):
     def furnish(self):
         """Makes this a desk: it has the folder Articles, and a small environment of its own.
 
-        Its `byline` runs beside the test, where it sees the test's mounts, displays and buses, and reaches the
-        daemon by the socket. So a desk in the lab must not join, or do anything else on the network.
+        Its `byline` runs beside the test, where it sees the test's mounts, displays and buses, and reaches
+        the daemon by the socket. So a desk in the lab must not join, or do anything else on the network.
         """
         self.is_desk, self.daemon_seconds = True, None
         self.folder = self.scratch / "Articles"
@@ -65,7 +65,7 @@ class Machine(kit.Machine):
         }
         return self
 
-    # Programs. `run`, `output` and `byline` run the command line, and `execute` any program that must succeed.
+    # Programs. `run`, `output` and `byline` run `byline`, and `execute` any program that must succeed.
 
     def command(self, *arguments):
         return ["byline", *map(str, arguments)] if self.is_desk else super().command(*arguments)
@@ -104,7 +104,7 @@ class Machine(kit.Machine):
         """Starts it without waiting."""
         assert not self.daemon or self.daemon.poll() is not None, f"{self} runs a daemon already"
         variables = [f"{name}={value}" for name, value in (self.settings | settings).items()]
-        self.daemon = self.spawn("bylined", "env", *variables, "bylined", *map(str, options))
+        self.daemon = self.spawn("bylined", "env", *variables, *self.wrapper, "bylined", *map(str, options))
 
     def start_daemon(self, *options, **settings):
         self.launch_daemon(*options, **settings)

@@ -85,7 +85,7 @@ class Lab:
             eventually(f"{host} sees all {len(self.hosts)}", lambda host=host: sees_all(host), seconds)
         self.agree(seconds)
         # A host learns that its state is complete a moment later, and refuses some claims until then.
-        self.everywhere("all have synced", lambda host: host.status().get("cutOffReason") != "syncing", seconds)
+        self.everywhere("all have synced", lambda one: one.status().get("cutOffReason") != "syncing", seconds)
 
     def hear_beacons(self):
         """A link shows a member up to a second before its first beacon. Until then, it has no path."""

@@ -5,6 +5,7 @@ import datetime
 import functools
 import importlib
 import os
+import statistics
 import time
 from collections.abc import Callable
 from pathlib import Path
@@ -26,6 +27,7 @@ ANSWER_LIMIT = 1000
 BOARD_QUERY = {"limit": "300"}
 # How many tenures are added to a new and to a busy article.
 EDITS = 50
+RUNS = 3
 REST_S = 3
 # A daemon that uses a smaller share of a core is at rest.
 REST_SHARE = 0.02
@@ -92,15 +94,22 @@ def memory_mib(daemon: Any, field: str = "VmRSS") -> float:
     return next(int(line.split()[1]) / 1024 for line in lines if line.startswith(field))
 
 
-def measure(step: Step, daemon: Any) -> None:
+def measure(step: Step, daemon: Any) -> tuple[float, float, float]:
+    """Returns the step's time, its processor time, and the peak growth in MiB."""
     # This resets the peak, VmHWM.
     Path(f"/proc/{daemon.process.pid}/clear_refs").write_text("5")
     memory, processor, start = memory_mib(daemon), processor_seconds(daemon.process.pid), time.monotonic()
     found = step.read(daemon)
     seconds, spent = time.monotonic() - start, processor_seconds(daemon.process.pid) - processor
-    fault = "" if found == step.expected else f", WRONG: expected {step.expected:,}"
+    if found != step.expected:
+        print(f"  {step.name}: WRONG: {found:,} tenures, not {step.expected:,}")
+    return seconds, spent, memory_mib(daemon, "VmHWM") - memory
+
+
+def show(step: Step, runs: list[tuple[float, float, float]]) -> None:
+    seconds, spent, growth = map(statistics.median, zip(*runs, strict=True))
     print(f"  {step.name:21}{1000 * seconds:7.0f} ms, {1000 * spent:6.0f} ms of processor time, "
-          f"{memory_mib(daemon, 'VmHWM') - memory:+6.1f} MiB, {found:,} tenures{fault}", flush=True)
+          f"{growth:+6.1f} MiB, {step.expected:,} tenures", flush=True)
 
 
 def prepare(count: int, plan: Callable[..., list[journal.Tenure]] = journal.plan) -> list[journal.Tenure]:
@@ -129,12 +138,15 @@ def bench_size(count: int) -> None:
     print(f"  first start: answers after {seconds:.1f} s, rests after {spent:.1f} s "
           f"of processor time, with {memory_mib(daemon):.0f} MiB", flush=True)
     for step in reads:
-        # Memory that an earlier step has left to the allocator would hide this one's.
-        stop(daemon)
-        daemon = newsroom.Daemon(1)
-        wait_for_rest(daemon)
-        rested = memory_mib(daemon)
-        measure(step, daemon)
+        runs = []
+        for _ in range(RUNS):
+            # Memory that an earlier run has left to the allocator would hide this one's.
+            stop(daemon)
+            daemon = newsroom.Daemon(1)
+            wait_for_rest(daemon)
+            rested = memory_mib(daemon)
+            runs.append(measure(step, daemon))
+        show(step, runs)
     time.sleep(60)
     later = memory_mib(daemon)
     print(f"  a minute after the export: {later:.0f} MiB, {later - rested:+.1f} MiB", flush=True)
@@ -161,14 +173,15 @@ def bench_busy_article(count: int) -> None:
     daemon.ask("/v1/locks/other/claim", {"above": (len(tenures) + 1) * len(journal.CHANGES)})
     articles = {"warming up": "other", "a new article": "new", "the busy article": "front-page"}
     for name, article in articles.items():
-        measure(Step(name, functools.partial(edit, article), EDITS), daemon)
+        step = Step(name, functools.partial(edit, article), EDITS)
+        show(step, [measure(step, daemon)])
     stop(daemon)
 
 
 def bench(chosen: argparse.Namespace) -> None:
     if chosen.tenures is not None and not 1 <= chosen.tenures <= max(SIZES):
         raise SystemExit(f"bench: --tenures must be from 1 to {max(SIZES)}, which fill the journal")
-    print(f"{EDITORS} editors, {os.cpu_count()} CPUs; each step reads from a restarted daemon")
+    print(f"{EDITORS} editors, {os.cpu_count()} CPUs; medians of {RUNS} reads, each from a restarted daemon")
     sizes = [chosen.tenures] if chosen.tenures else SIZES
     for run, count in [*((bench_size, size) for size in sizes), (bench_busy_article, sizes[0])]:
         try:

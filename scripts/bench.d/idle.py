@@ -4,6 +4,7 @@ import argparse
 import importlib
 import os
 import socket
+import statistics
 import time
 from typing import Any
 
@@ -13,6 +14,7 @@ newsroom: Any = importlib.import_module("newsroom")
 # Long enough for the relays and mDNS queries of the start to end.
 SETTLE_S = 20
 MEASURE_S = 20
+ROUNDS = 3
 CRASHES = 3
 # Two crashes within 10 s count as one firewall, and take the usual 5 s.
 CRASH_PAUSE_S = 11
@@ -28,13 +30,28 @@ def wake_ups(daemons: list[Any]) -> int:
     return total
 
 
-def show_idle_cost(name: str, daemons: list[Any]) -> None:
+def idle_cost(daemons: list[Any]) -> tuple[float, float]:
+    """A daemon's percentage of a core, and its wake-ups a second."""
     processes = [daemon.process for daemon in daemons]
+    time.sleep(2)
     seconds, wakes = newsroom.cpu_seconds(processes), wake_ups(daemons)
     time.sleep(MEASURE_S)
     share = MEASURE_S * len(daemons)
-    percent = 100 * (newsroom.cpu_seconds(processes) - seconds) / share
-    print(f"{name:24}{percent:.2f} % of a core, {(wake_ups(daemons) - wakes) / share:.0f} wake-ups a second")
+    return 100 * (newsroom.cpu_seconds(processes) - seconds) / share, (wake_ups(daemons) - wakes) / share
+
+
+def show_idle_costs(daemons: list[Any]) -> None:
+    """The two cases alternate, because a daemon has more to do soon after its start."""
+    alone, watched = [], []
+    for _ in range(ROUNDS):
+        alone.append(idle_cost(daemons))
+        streams = [watch(daemon) for daemon in daemons]
+        watched.append(idle_cost(daemons))
+        for stream in streams:
+            stream.close()
+    for name, costs in (("idle", alone), ("idle, with a subscriber", watched)):
+        percent, wakes = map(statistics.median, zip(*costs, strict=True))
+        print(f"{name:24}{percent:.2f} % of a core, {wakes:.0f} wake-ups a second")
 
 
 def watch(daemon: Any) -> socket.socket:
@@ -68,12 +85,7 @@ def bench(chosen: argparse.Namespace) -> None:
         newsroom.lab("up", str(chosen.hosts), "--avahi", "all" if chosen.avahi else "none")
         daemons = newsroom.found(chosen.hosts)
         time.sleep(SETTLE_S)
-        show_idle_cost("idle", daemons)
-        streams = [watch(daemon) for daemon in daemons]
-        time.sleep(2)
-        show_idle_cost("idle, with a subscriber", daemons)
-        for stream in streams:
-            stream.close()
+        show_idle_costs(daemons)
         survivors = range(chosen.hosts - 1, max(chosen.hosts - 1 - CRASHES, 0), -1)
         times = [f"{crash(daemons[count], daemons[:count]):.2f}" for count in survivors]
         print(f"{'all see a crash after':24}{', '.join(times)} s")

@@ -181,7 +181,8 @@ class Machine:
 def run(command: Sequence[Word], **options: Any) -> subprocess.CompletedProcess[str]:
     if "input" not in options:
         options.setdefault("stdin", subprocess.DEVNULL)
-    return subprocess.run(command, text=True, capture_output=True, timeout=command_seconds(), **options)
+    options.setdefault("timeout", command_seconds())
+    return subprocess.run(command, text=True, capture_output=True, **options)
 
 
 def output_of(result: subprocess.CompletedProcess[str], status: int = 0, prefix: str = "") -> str:

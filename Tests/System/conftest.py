@@ -14,12 +14,14 @@ import pytest
 sys.dont_write_bytecode = True
 pytest.register_assert_rewrite(*(file.stem for file in Path(__file__).parent.glob("support/*.py")))
 
+import accounts  # noqa: E402
 import harness  # noqa: E402
 import kit  # noqa: E402
 import labs  # noqa: E402
 import page  # noqa: E402
 from loopback import Loopback  # noqa: E402
 from tools import succeeds  # noqa: E402
+from workstations import Folders  # noqa: E402
 
 
 def pytest_configure(config):
@@ -111,6 +113,28 @@ def lab(scratch, monkeypatch):
     ended = [f"{host}: {host.log.read_text()[-2000:]}" for host in daemons if host.daemon.poll() is not None]
     lab("down")
     assert not ended, "a daemon has ended by itself"
+
+
+@pytest.fixture
+def folder(lab):
+    """`folder("--copy")` returns two workstations. It fails the test if a watcher has ended by itself."""
+    with contextlib.closing(Folders(lab)) as folders:
+        yield folders
+
+
+@pytest.fixture
+def system(scratch, monkeypatch):
+    """A booted `scripts/machine`, for the accounts of support/accounts.py."""
+    if not succeeds(f"'{accounts.MACHINE}' check"):
+        pytest.skip("needs root, systemd-container, and a machine that allows overlays")
+    # Packages that a test builds are not distributed, so they need no compression.
+    monkeypatch.setenv("DPKG_DEB_COMPRESSOR_TYPE", "none")
+    monkeypatch.setenv("DEBIAN_FRONTEND", "noninteractive")
+    try:
+        kit.output_of(kit.run([accounts.MACHINE, "up"], timeout=120))
+        yield
+    finally:
+        kit.run([accounts.MACHINE, "down"])
 
 
 @pytest.fixture

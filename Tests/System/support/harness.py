@@ -127,6 +127,11 @@ class Machine(kit.Machine):
         self.daemon.wait()
         self.daemon = None
 
+    def hook(self, name, script):
+        (self.home / "hooks").mkdir(0o700, exist_ok=True)
+        (self.home / "hooks" / name).write_text(f"#!/bin/sh\n{script}\n")
+        (self.home / "hooks" / name).chmod(0o700)
+
     def suspend(self):
         self.daemon.send_signal(signal.SIGSTOP)
 

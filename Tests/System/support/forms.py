@@ -79,17 +79,6 @@ class Form(Page):
 
     options = f"{OPTIONS} --disable-features=BackForwardCache"
 
-    @contextlib.contextmanager
-    def leaving(self):
-        self.run("() => { globalThis.isOld = true; }")
-        yield
-        script = "() => !globalThis.isOld && document.readyState === 'complete'"
-        self.until("the next page has loaded", lambda: self.run(script))
-
-    def go(self, url):
-        with self.leaving():
-            self.call("Page.navigate", url=url)
-
     def back(self):
         with self.leaving():
             self.run("() => history.back()")

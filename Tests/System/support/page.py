@@ -33,6 +33,7 @@ LOCATE = """(selector, text) => {
   const isOnTop = point && found.contains(found.getRootNode().elementFromPoint(point.x, point.y));
   return isOnTop && !found.matches(":disabled") && point;
 }""".replace("FIND_ALL", FIND_ALL)
+CONSOLE_EVENTS = ("Runtime.exceptionThrown", "Runtime.consoleAPICalled", "Log.entryAdded")
 KEY_CODES = {"Enter": 13, "Escape": 27, "Tab": 9, "ArrowDown": 40}
 
 
@@ -55,6 +56,8 @@ def record_opening(home, *kinds):
 
 class Page:
     options = OPTIONS
+    # How long a wait may take. None is a minute at least.
+    seconds = None
 
     def __init__(self, url, launcher, profile):
         """`launcher` is the command that runs another in the host."""
@@ -67,7 +70,8 @@ class Page:
             stderr=subprocess.DEVNULL,
         )
         self.buffer, self.count, self.session, self.target = b"", 0, None, None
-        self.clicks, self.errors = 0, []
+        # `errors` has the uncaught exceptions, and `console` also all messages and violations of a policy.
+        self.clicks, self.errors, self.console = 0, [], []
         self.new_tab(url)
         pages.append(self)
 
@@ -96,13 +100,17 @@ class Page:
             answer = json.loads(text)
             if answer.get("method") == "Runtime.exceptionThrown":
                 self.errors.append(answer["params"])
+            if answer.get("method") in CONSOLE_EVENTS:
+                self.console.append(answer["params"])
             if answer.get("id") == self.count:
                 return answer.get("result", {})
 
-    def new_tab(self, url, closes_last=True):
-        old, self.target = self.target, self.call("Target.createTarget", url="about:blank")["targetId"]
+    def new_tab(self, url, closes_last=True, **options):
+        old = self.target
+        self.target = self.call("Target.createTarget", url="about:blank", **options)["targetId"]
         self.session = self.call("Target.attachToTarget", targetId=self.target, flatten=True)["sessionId"]
         self.call("Runtime.enable")
+        self.call("Log.enable")
         self.call("Emulation.setFocusEmulationEnabled", enabled=True)
         self.resize(1360, 800)
         self.call("Page.navigate", url=url)
@@ -117,6 +125,22 @@ class Page:
         self.call("Target.closeTarget", targetId=self.target)
         self.target, self.session = first
         self.call("Page.bringToFront")
+
+    @contextlib.contextmanager
+    def leaving(self):
+        self.run("() => { globalThis.isOld = true; }")
+        yield
+        script = "() => !globalThis.isOld && document.readyState === 'complete'"
+        self.until("the next page has loaded", lambda: self.run(script))
+
+    def go(self, url):
+        with self.leaving():
+            self.call("Page.navigate", url=url)
+
+    def close(self):
+        pages.remove(self)
+        self.send("Browser.close")
+        self.process.wait(command_seconds())
 
     def resize(self, width, height, mobile=False):
         self.call(
@@ -140,9 +164,23 @@ class Page:
           .map((one) => one.value || one.textContent.replace(/\\s+/g, " "))"""
         return self.run(script.replace("FIND_ALL", FIND_ALL), selector) or []
 
-    def until(self, what, probe):
+    def inner_text(self, selector):
+        """That of the first such element, or an empty one."""
+        return self.run("(selector) => document.querySelector(selector)?.innerText", selector) or ""
+
+    def number_of(self, selector):
+        """Hidden elements count too."""
+        return self.run("(selector) => document.querySelectorAll(selector).length", selector)
+
+    def title(self):
+        return self.run("() => document.title")
+
+    def shows_live_board(self):
+        return self.number_of("#board:not([hidden]) #work:enabled") == 1
+
+    def until(self, what, probe, seconds=None):
         try:
-            return eventually(what, probe, command_seconds())
+            return eventually(what, probe, seconds or self.seconds or command_seconds())
         except AssertionError as failure:
             self.photograph("page", "BYLINE_FAILURES")
             text = self.run("() => document.body.innerText")

@@ -9,6 +9,7 @@ needs = pytest.mark.needs
 EDITORS = ("soffice", "vim", "nano", "emacs", "tmux", "syncthing")
 needs_editors = needs(*EDITORS)
 needs_desktop = needs(*EDITORS, "Xvfb", "openbox", "xdotool", "xterm", "nautilus")
+needs_kde_office = needs("/usr/lib/libreoffice/program/libvclplug_kf6lo.so")
 needs_wireguard = needs("wg-quick", "wireguard-go")
 needs_bus = needs("dbus-daemon", "/usr/lib/python3/dist-packages/gi")
 REDUX = "/usr/share/nodejs/redux/dist/redux.js"

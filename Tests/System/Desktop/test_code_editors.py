@@ -5,6 +5,10 @@ import subprocess
 
 from harness import STORY, steadily
 from kit import ROOT, eventually, start
+from tools import EDITORS, needs
+
+pytestmark = needs(
+    *EDITORS, "/usr/bin/nvim", "/usr/share/doc/elpa-eglot", "/usr/share/doc/vim-ale", ".build/editors/bin/hx")
 
 
 class Terminal:
@@ -93,7 +97,7 @@ def choose_take_over(terminal, *opening):
     terminal.type("3", "Enter")
 
 
-def neovim(ada, grace):
+def test_neovim_claims_saves_loses_and_takes_over(ada, grace):
     terminal = Terminal(ada, "lua", ".config/nvim/init.lua", "/usr/bin/nvim story.md")
     edit(ada, grace, terminal, vim_keys, (":w", "Enter"), ("Enter", ":e!", "Enter"),
          lambda: choose_take_over(terminal, ":lua vim.lsp.buf.code_action()", "Enter"),
@@ -101,7 +105,7 @@ def neovim(ada, grace):
          write_other=(f":w {ada.scratch}/other.md", "Enter"))
 
 
-def neovim_beside_watcher(ada, grace):
+def test_the_saves_of_neovim_are_recorded_correctly_beside_the_watcher(ada, grace):
     """The watcher infers no save while the server reports, and "save as" frees the old name."""
     ada.watch_folder()
     terminal = Terminal(ada, "lua", ".config/nvim/init.lua", "/usr/bin/nvim story.md")
@@ -122,7 +126,7 @@ def neovim_beside_watcher(ada, grace):
     grace.sees("Ada", "unsaved", article="Articles/new.md")
 
 
-def helix_saves_and_quits(ada, grace):
+def test_the_last_save_of_helix_is_recorded(ada, grace):
     """Helix kills its servers as soon as they have answered its shutdown."""
     ada.watch_folder()
     terminal = Terminal(ada, "toml", ".config/helix/languages.toml", "sh")
@@ -140,7 +144,7 @@ def helix_saves_and_quits(ada, grace):
     steadily("nobody is alarmed", lambda: not ada.byline("folder", "list")["alerts"], 3)
 
 
-def emacs_save_as(ada, grace):
+def test_save_as_in_emacs_frees_the_old_name(ada, grace):
     ada.watch_folder()
     terminal = Terminal(ada, "elisp", ".emacs", "emacs -nw --no-splash story.md")
     grace.sees_viewing("Ada", [STORY])
@@ -150,7 +154,7 @@ def emacs_save_as(ada, grace):
     grace.sees_free()
 
 
-def emacs(ada, grace):
+def test_emacs_claims_saves_loses_and_takes_over(ada, grace):
     def take_over():
         terminal.type("M-x", "eglot-code-actions", "Enter")
         terminal.shows("Pick an action")
@@ -162,7 +166,7 @@ def emacs(ada, grace):
          look=("M-:", "(mapcar 'flymake-diagnostic-text (flymake-diagnostics))", "Enter"))
 
 
-def helix(ada, grace):
+def test_helix_claims_saves_loses_and_takes_over(ada, grace):
     def take_over():
         terminal.type("Space", "a")
         terminal.shows("Take over from Grace")
@@ -173,7 +177,7 @@ def helix(ada, grace):
          take_over, look=("gg",))
 
 
-def vim_beside_watcher(ada, grace):
+def test_vim_and_the_watcher_share_one_lock(ada, grace):
     """Vim has a marker, so the watcher and the server both hold the file."""
     ada.watch_folder()
     terminal = Terminal(ada, "vim", ".vimrc", "vim story.md")
@@ -199,7 +203,3 @@ def vim_beside_watcher(ada, grace):
     grace.sees_free()
     assert len(grace.byline("history", STORY)["tenures"]) == 1
     assert not ada.byline("folder", "list")["alerts"] and not ada.byline("notices")
-
-
-main({scenario.__name__: scenario for scenario in (
-    neovim, emacs, helix, vim_beside_watcher, neovim_beside_watcher, emacs_save_as, helix_saves_and_quits)})

@@ -1,10 +1,11 @@
-"""Scenarios for `byline lsp`, with a client that sends exactly what each one needs."""
+"""`byline lsp`, with a client that sends exactly what each test needs."""
 
 import subprocess
 import time
 
+import pytest
 from harness import STORY, steadily
-from kit import ROOT, eventually, start
+from kit import eventually, start
 from peer import Peer
 
 
@@ -80,7 +81,8 @@ class Editor(Peer):
         assert self.process.wait(20) == 0
 
 
-def lifecycle(ada, grace):
+@pytest.mark.parametrize("policy", ["advisory", "quorum"])
+def test_the_server_claims_saves_and_releases_as_a_code_editor_works(ada, grace):
     editor = Editor(ada).open()
     grace.sees_viewing("Ada", [STORY])
     ada.story.write_text("Changed outside.\n")
@@ -127,7 +129,7 @@ def lifecycle(ada, grace):
     grace.sees_save(ada)
 
 
-def handover(ada, grace):
+def test_code_actions_wait_ask_give_take_and_release(ada, grace):
     editor = Editor(ada).open()
     grace.byline("claim", STORY, "--wait")
     held = editor.shows("held", "Grace has had this document since ")
@@ -174,7 +176,8 @@ def handover(ada, grace):
     assert ada.kept_text() == b"?!Mine: Grace's text.\n"
 
 
-def takeover(ada, grace):
+@pytest.mark.parametrize("policy", ["advisory", "quorum"])
+def test_a_take_over_keeps_the_unsaved_text(ada, grace):
     ada.story.write_bytes("😀 one\r\ntwo\r\n".encode())
     editor = Editor(ada).open()
     editor.type("é", replacing=2)
@@ -189,7 +192,7 @@ def takeover(ada, grace):
     steadily("the loser does not claim it again", lambda: not ada.lock(), 1.5)
 
 
-def false_saves(ada, grace):
+def test_only_a_save_of_the_editors_text_to_the_article_is_recorded(ada, grace):
     # A restarted server is sent the changed text.
     editor = Editor(ada)
     editor.document("didOpen", {"text": "Mine. First draft.\n"})
@@ -217,7 +220,7 @@ def false_saves(ada, grace):
     grace.sees("Ada", "saved")
 
 
-def cut_off(ada, grace):
+def test_a_take_over_while_cut_off_needs_a_second_choice(lab, ada, grace):
     grace.byline("claim", STORY, "--wait")
     ada.sees("Grace")
     grace.byline("release", STORY, "--note", "check the quotes")
@@ -231,7 +234,7 @@ def cut_off(ada, grace):
     editor.shows("lost")
     outdated = editor.action("Take over from Grace")
 
-    subprocess.check_call([f"{ROOT}/scripts/lab", "pair-block", "1", "2"])
+    lab("pair-block", 1, 2)
     eventually("she is cut off", lambda: ada.byline("status")["connectivity"] == "cutOff")
     eventually("she has stopped hearing Grace", lambda: ada.run("claim", STORY).stderr.count("--offline"))
     editor.action("Take over anyway from Grace on host-2, who may still be editing")
@@ -244,7 +247,7 @@ def cut_off(ada, grace):
     assert ada.lock()["holder"]["editor"] == "Ada"
 
 
-def death(ada, grace):
+def test_the_end_of_an_editor_or_its_server_frees_the_article(ada, grace):
     editor = Editor(ada).open()
     editor.type("Unsaved ")
     grace.sees("Ada", "unsaved")
@@ -282,7 +285,7 @@ def death(ada, grace):
     grace.sees_free()
 
 
-def stale_reader(ada, grace):
+def test_a_reader_of_an_old_text_is_warned_and_the_newer_one_is_kept(ada, grace):
     reader = Editor(ada).open()
     grace.sees_viewing("Ada", [STORY])
     grace.byline("claim", STORY, "--wait")
@@ -300,7 +303,7 @@ def stale_reader(ada, grace):
     assert grace.revision() in [one["revision"] for one in ada.byline("versions", ada.story)]
 
 
-def restart(ada, grace):
+def test_the_lock_and_a_save_survive_a_restart_of_the_daemon(ada, grace):
     editor = Editor(ada).open()
     editor.type("New ")
     token = grace.sees("Ada", "unsaved")["token"]
@@ -317,7 +320,7 @@ def restart(ada, grace):
     steadily("the lock outlasts the session's grace", lambda: ada.lock()["token"] == token, 11)
 
 
-def garbage(ada, grace):
+def test_malformed_messages_cost_neither_the_lock_nor_the_text(ada, grace):
     editor = Editor(ada).open()
     editor.type("New ")
     token = grace.sees("Ada", "unsaved")["token"]
@@ -341,10 +344,3 @@ def garbage(ada, grace):
     editor.process.terminate()
     grace.sees_free(seconds=8)
     assert ada.kept_text() == b"New First draft.\nend"
-
-
-main({
-    scenario.__name__: scenario
-    for scenario in (
-        lifecycle, handover, takeover, false_saves, cut_off, death, stale_reader, restart, garbage)
-})

@@ -1,11 +1,14 @@
 """The measurements of `scripts/bench office`."""
 
+import pathlib
 import statistics
+import tempfile
 import time
 
-from office_desktop import desktops
+import kit
+import labs
+from office_desktop import DRAFT, begin, desktops
 from office_folders import share
-from office_windows import DRAFT, begin
 
 HANDOVERS, OPENINGS = 10, 20
 
@@ -48,5 +51,13 @@ def bench(*machines):
         time_openings(ada)
 
 
-if __name__ == "__main__":
-    main({"bench": bench})
+with tempfile.TemporaryDirectory(prefix="byline-bench-") as scratch:
+    lab = labs.Lab(pathlib.Path(scratch))
+    try:
+        lab.up(2)
+        lab.found("Ada", "Grace")
+        labs.connect([host.furnish() for host in lab.hosts])
+        bench(*lab.hosts)
+    finally:
+        kit.end_children()
+        lab("down")

@@ -4,12 +4,15 @@ import contextlib
 import subprocess
 import threading
 
+import pytest
 from harness import steadily
 from kit import start
-from office_desktop import desktops, wait
+from office_desktop import DRAFT, HALF, REST, begin, desktops, finish_sentence, wait
 from office_folders import share
-from office_windows import DRAFT, HALF, REST, begin, finish_sentence
+from tools import needs_desktop, needs_kde_office
 
+# A holder has five seconds for several stores.
+pytestmark = [needs_desktop, pytest.mark.alone, pytest.mark.debian13]
 WORD = "lorem"
 
 
@@ -41,10 +44,10 @@ def take_over_and_save(ada, grace):
     ada.sees_holder("Grace", "saved")
 
 
-def private_cell(*machines):
+def test_a_take_over_does_not_end_her_input_in_another_document(desks):
     """Ada types into a cell of her own spreadsheet. The article behind it is updated when she returns."""
-    share(*machines)
-    with desktops(*machines) as (ada, grace):
+    share(*desks)
+    with desktops(*desks) as (ada, grace):
         begin(ada, grace)
         ada.create("../private.ods", "Lunch")
         ada.open("../private.ods")
@@ -64,10 +67,11 @@ def private_cell(*machines):
         assert "Articles/story.odt" in recent and "backup" not in recent, recent
 
 
-def other_program(*machines):
+@pytest.mark.release
+def test_a_take_over_finishes_while_she_types_in_another_program(desks):
     """Ada types into another program, with an encrypted Word file behind it."""
-    share(*machines)
-    with desktops(*machines) as (ada, grace):
+    share(*desks)
+    with desktops(*desks) as (ada, grace):
         begin(ada, grace, "story.docx", "secret")
         notes = ada.machine.scratch / "notes"
         command = ["xterm", "-T", "Terminal", "-e", f"cat > {notes}"]
@@ -86,34 +90,33 @@ def other_program(*machines):
         assert ada.has_marker()
 
 
-def search_field(*machines, toolkit="gtk3"):
+@pytest.mark.parametrize(
+    "toolkit", ["gtk3", pytest.param("kf6", marks=[needs_kde_office, pytest.mark.only_debian13])])
+def test_a_request_does_not_interrupt_typing_in_the_search_field(desks, grace, toolkit):
     """A request and its end change the bars while Ada types into the search field."""
-    share(*machines)
-    with desktops(machines[0], toolkit=toolkit) as (ada,):
+    share(*desks)
+    with desktops(desks[0], toolkit=toolkit) as (ada,):
         ada.create("story.odt", DRAFT)
         ada.open("story.odt")
         ada.append(HALF)
         ada.sees(HALF)
-        machines[1].sees("Ada", "unsaved", article=ada.article)
+        grace.sees("Ada", "unsaved", article=ada.article)
         ada.keys("ctrl+f")
         wait("the search field is open", lambda: ada.ask("has_search_field"))
         ada.ask("finish_layout")
         with typing(ada):
             for command in ("ask", "unwait", "ask"):
-                machines[1].run(command, ada.article)
+                grace.run(command, ada.article)
                 steadily("the article is unchanged", lambda: ada.sees(HALF)["text"] == DRAFT + HALF, 2)
         ada.keys("Escape")
         assert ada.sees(bar="Grace asks")["text"] == DRAFT + HALF
 
 
-def search_field_under_kde(*machines):
-    search_field(*machines, toolkit="kf6")
-
-
-def dialogs(*machines):
+@pytest.mark.release
+def test_a_take_over_finishes_while_she_is_in_a_dialog(desks):
     """Grace can edit at once. Ada's window takes no text, and is updated when her dialog has closed."""
-    share(*machines)
-    with desktops(*machines) as (ada, grace):
+    share(*desks)
+    with desktops(*desks) as (ada, grace):
         for name, key in (("modal.odt", "alt+shift+p"), ("menu.odt", "shift+F10"), ("find.odt", "ctrl+h")):
             begin(ada, grace, name)
             # In a document that has replaced the Start Center, a menu does not give the focus back.
@@ -154,19 +157,20 @@ def change_while_detached(ada, colleague, name):
     ada.sees(button="Save a copy")
 
 
-def changed_while_detached(*machines):
+@pytest.mark.release
+def test_a_window_without_its_file_cannot_save_to_it(desks, grace):
     """Replace All changes a window that has given up its file. She reloads one, and saves another."""
-    share(*machines)
-    with desktops(machines[0]) as (ada,):
-        change_while_detached(ada, machines[1], "first.odt")
+    share(*desks)
+    with desktops(desks[0]) as (ada,):
+        change_while_detached(ada, grace, "first.odt")
         ada.ask("post_command", ".uno:Reload")
         ada.choose("Yes")
         ada.sees(DRAFT + HALF, editable=False, button="Take over")
         ada.close()
 
-        change_while_detached(ada, machines[1], "story.odt")
+        change_while_detached(ada, grace, "story.odt")
         saved = ada.file.read_bytes()
-        machines[1].byline("release", ada.article)
+        grace.byline("release", ada.article)
         ada.sees(bar="cannot save to its file")
         ada.shortcuts("ctrl+s")
         steadily("it is not saved", lambda: ada.shows(modified=True), 2)
@@ -176,15 +180,15 @@ def changed_while_detached(*machines):
         assert "met on ." in ada.read(mine) and ada.file.read_bytes() == saved
 
 
-def place(*machines):
+def test_a_hand_over_keeps_her_cursor_and_view(desks, grace):
     """Through a hand-over and back, Ada sees the same lines, and types on where she was."""
     def is_in_place():
         now = ada.ask("place")
         return now["cursor"] == before["cursor"] and abs(now["top"] - before["top"]) <= line_twips
 
     line_twips = 300
-    share(*machines)
-    with desktops(machines[0]) as (ada,):
+    share(*desks)
+    with desktops(desks[0]) as (ada,):
         ada.create("long.odt", "\r".join(f"Paragraph {number} of the story." for number in range(400)))
         ada.open("long.odt")
         ada.sees(editable=True)
@@ -195,20 +199,12 @@ def place(*machines):
         ada.sees("Paragraph new ")
         before = ada.ask("place")
         assert before["top"] > 100 * line_twips
-        machines[1].sees("Ada", "unsaved", article=ada.article)
-        machines[1].byline("take", ada.article, "--yes")
+        grace.sees("Ada", "unsaved", article=ada.article)
+        grace.byline("take", ada.article, "--yes")
         ada.sees(editable=False, button="Take over")
         assert is_in_place(), (before, ada.ask("place"))
-        machines[1].byline("release", ada.article)
+        grace.byline("release", ada.article)
         ada.sees(editable=True, bars="")
         assert is_in_place(), (before, ada.ask("place"))
         ada.type("words ")
         ada.sees("Paragraph new words ")
-
-
-if __name__ == "__main__":
-    scenarios = (
-        private_cell, other_program, search_field, search_field_under_kde, dialogs, changed_while_detached,
-        place,
-    )
-    main({one.__name__: one for one in scenarios})

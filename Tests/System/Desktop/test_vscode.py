@@ -10,11 +10,14 @@ import subprocess
 import time
 import urllib.parse
 
+import pytest
 from harness import PROGRAMS, STORY, steadily
 from kit import ROOT, eventually, start
 from office_folders import share
 from page import Page
+from tools import needs
 
+pytestmark = [needs(".build/code-server/bin/code-server"), pytest.mark.alone]
 CODE_SERVER = ROOT / ".build/code-server/bin"
 ADDRESS = "127.0.0.1:8080"
 SETTINGS = {
@@ -167,7 +170,8 @@ class Window(Page):
         return next((int(row[0]) for row in rows if argument in row), None)
 
 
-def two_editors(first, second):
+def test_the_first_key_claims_and_a_colleagues_window_is_read_only(desks):
+    first, second = desks
     (first.folder / "ferry.md").write_text("The night ferry.\n")
     share(first, second)
     second.story = first.story
@@ -278,9 +282,10 @@ def kept_texts(machine, file):
     return texts
 
 
-def ordinary_day(first, second):
+def test_an_ordinary_day_causes_no_wrong_lock_or_notice(desks):
     """Ada's workspace gets a second folder. Grace has her own copy, and uses the command line."""
-    for machine in (first, second):
+    first, second = desks
+    for machine in desks:
         for name in ("ferry.md", "harbour.md", "notes.md"):
             (machine.folder / name).write_text(f"The night {name[:-3]}.\n")
         machine.watch_folder()
@@ -404,7 +409,7 @@ def rename(ada, grace):
     assert "notes.md" not in notices and "boats.md" not in notices, notices
 
 
-def outages(ada, grace):
+def test_the_lock_and_the_window_survive_outages(ada, grace):
     """Ada has opened a single file."""
     payload = json.dumps([["openFile", f"vscode-remote://{ADDRESS}{ada.story}"]])
     with contextlib.closing(Window(ada, {"ew": "true", "payload": payload})) as window:
@@ -472,6 +477,3 @@ def keep_the_lock(window, grace):
         window.sees(TEXT, " Unsaved")
         assert grace.sees("Ada", "unsaved")["token"] == token
     steadily("the lock is resumed, not only left over", lambda: grace.lock()["token"] == token, 65)
-
-
-main({"two_editors": two_editors, "ordinary_day": ordinary_day, "outages": outages})

@@ -1,7 +1,4 @@
-"""Ada and Grace edit a free article in GNOME Text Editor, which leaves no marker.
-
-The scenarios look only at the article's metadata. A read would count as that of an editor's program.
-"""
+"""Editors at their screens, whose programs have no extension of Byline."""
 
 import contextlib
 import functools
@@ -13,11 +10,13 @@ import subprocess
 import time
 
 import office_folders
-from harness import STORY, steadily
+import page
+from harness import STORY
 from kit import start
 from notifications import Notifications
 from office_desktop import on_host, wait
 from screen import Screen
+from tools import skip_without_fuse
 
 DRAFT = "First draft."
 # Longer than a watcher needs to find a colleague's text, or to judge a save.
@@ -78,7 +77,7 @@ class Desk:
         self.screen.write(".config/user-dirs.dirs", 'XDG_DOCUMENTS_DIR="$HOME/Articles"\n')
         for program in TRACKER:
             # Tracker skips the temporary directory, which here contains the folder.
-            start(on_host(self.machine, "sh", "-c", program, TMPDIR="/var/tmp"), stderr=subprocess.DEVNULL)
+            start(on_host(self.machine, "sh", "-c", program, TMPDIR="/tmp"), stderr=subprocess.DEVNULL)
             time.sleep(2)
         self.sees_indexed("draft")
 
@@ -109,6 +108,7 @@ class Desk:
 
 def share(*machines):
     """Each host has its own FUSE mount, which like NFS reports no change of another machine."""
+    skip_without_fuse()
     server = shutil.copytree(machines[0].folder, machines[0].scratch / "server")
     for machine in machines:
         machine.mount = start(on_host(machine, "bindfs", "-f", "-o", "nonempty", server, machine.folder))
@@ -132,120 +132,15 @@ def stalled_share(desk):
     wait("her watcher finds the share again", lambda: state() == "watched")
 
 
-def stall(ada, grace):
-    def stall_graces_share():
-        with stalled_share(grace):
-            time.sleep(1)
-
-    overwrite(ada, grace, after_opening=stall_graces_share)
-
-
-def indexed_overwrite(ada, grace):
-    def extract():
-        """Tracker 3.4 often takes Syncthing's replacement for a deletion, and then does not read it."""
-        assert "sentence" in grace.screen.run("tracker3", "extract", grace.machine.story).stdout
-
-    grace.start_indexer()
-    # Where both append, the comparison of words needs five of Ada's.
-    overwrite(ada, grace, before_saving=extract, addition=" Ada adds a whole sentence here.")
-
-
-def indexed_cut(ada, grace):
-    grace.start_indexer()
-    ada.open()
-    for word in ("ferries", "buses", "trams"):
-        ada.xdotool("key", "ctrl+End", "Return", "type", f"The city will pay for six new {word} in May.")
-        ada.save()
-        grace.receives_text_of(ada)
-    grace.open()
-    grace.xdotool("key", "ctrl+End", "shift+Home", "BackSpace", "BackSpace")
-    grace.save()
-    ada.receives_text_of(grace)
-    steadily("nobody is disturbed", lambda: ada.is_undisturbed() and grace.is_undisturbed(), SETTLING_SECONDS)
-    text = office_folders.run(ada.machine, "cat", ada.machine.story)
-    assert text.endswith("buses in May."), text
-    assert sorted(reason for _, reason in grace.versions()) == ["opened", "saved"], grace.versions()
-
-
-def overwrite(
-    ada, grace, after_opening=lambda: None, before_saving=lambda: None, addition=" Ada's sentence."
-):
-    ada.open()
-    grace.open()
-    after_opening()
-    ada.append(addition)
-    ada.save()
-    grace.receives_text_of(ada)
-    assert ada.is_undisturbed() and grace.is_undisturbed()
-    before_saving()
-    grace.append(" Grace's reply.")
-    grace.save()
-    lost = revision(DRAFT + addition)
-    grace.notifications.sees("Grace is told", lambda one: "lacks the changes that arrived" in one.text)
-    told = ada.notifications.sees("Ada is told", lambda one: "over your version" in one.text)
-    assert "Grace" in told.text and "Earlier versions" in told.text, told
-    assert (lost, "replaced") in ada.versions(), ada.versions()
-    ada.receives_text_of(grace)
-    assert [len(desk.notifications.shown) for desk in (ada, grace)] == [1, 1]
-    assert not ada.machine.byline("history", STORY)["tenures"]
-
-
-def turns(ada, grace):
-    ada.open()
-    ada.append(" One.")
-    ada.save()
-    grace.receives_text_of(ada)
-    grace.open()
-    ada.save()
-    grace.receives_text_of(ada)
-    ada.close()
-    grace.append(" Two.")
-    grace.save()
-    ada.receives_text_of(grace)
-    grace.close()
-    ada.open()
-    ada.append(" Three.")
-    ada.save()
-    grace.receives_text_of(ada)
-    steadily("nobody is disturbed", lambda: ada.is_undisturbed() and grace.is_undisturbed(), SETTLING_SECONDS)
-    assert not ada.machine.byline("history", STORY)["tenures"]
-    text = office_folders.run(grace.machine, "cat", grace.machine.story)
-    assert text == f"{DRAFT} One. Two. Three.", text
-
-
-def new_file(ada, grace):
-    article = "Articles/new.md"
-    ada.machine.story = ada.machine.folder / "new.md"
-    office_folders.run(ada.machine, "byline", "claim", ada.machine.story)
-    ada.open()
-    ada.append("One.")
-    ada.save()
-    saved = wait("her save is recorded", lambda: grace.machine.lock(article).get("lastRevision"))
-    assert (saved["revision"], saved["by"]["editor"]) == (revision("One."), "Ada"), saved
-    time.sleep(SETTLING_SECONDS)
-    assert not ada.notifications.shown + grace.notifications.shown
-
-
-def play(scenario, join_folders, *machines):
+def seat(machines, join_folders):
+    """The body of a fixture that gives each machine a screen, and yields their `Desk`s."""
     with contextlib.ExitStack() as screens:
         desks = []
         for machine in machines:
             machine.stop_daemon()
             desks.append(Desk(machine, screens.enter_context(Screen(machine.scratch, machine.environment))))
+            page.pages.append(desks[-1].screen)
         for machine in machines:
-            wait("they meet", lambda one=machine: one.byline("status")["connectivity"] == "connected")
+            wait("they meet", lambda one=machine: office_folders.is_connected(one))
         join_folders(*machines)
-        scenario(*desks)
-
-
-if __name__ == "__main__":
-    main({
-        f"{scenario.__name__}_{place}": functools.partial(play, scenario, join_folders)
-        for scenario in (overwrite, turns)
-        for place, join_folders in (("on_share", share), ("with_syncthing", office_folders.sync))
-    } | {
-        "new_file_on_share": functools.partial(play, new_file, share),
-        "overwrite_after_stall": functools.partial(play, stall, share),
-        "overwrite_beside_tracker": functools.partial(play, indexed_overwrite, office_folders.sync),
-        "cut_beside_tracker": functools.partial(play, indexed_cut, office_folders.sync),
-    })
+        yield desks

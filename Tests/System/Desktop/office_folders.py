@@ -1,11 +1,13 @@
-"""Joins the folders of two lab hosts, as a share or with Syncthing, and starts their watchers."""
+"""Prepares two desks: joins their folders, as a share or with Syncthing, and restarts their daemons."""
 
 import shutil
 import subprocess
 
-from kit import start
+from kit import eventually, start
 from office_desktop import on_host, wait
 
+GERMAN = {"LC_ALL": "de_DE.UTF-8"}
+# Syncthing contacts only the other lab host.
 SYNCTHING = """<configuration version="36">
 <folder id="articles" path="{folder}" type="sendreceive" rescanIntervalS="2" fsWatcherEnabled="true"
   fsWatcherDelayS="1"><minDiskFree unit="%">0</minDiskFree><maxConflicts>10</maxConflicts>{devices}</folder>
@@ -22,6 +24,16 @@ def run(machine, *command):
     result = subprocess.run(on_host(machine, *command), capture_output=True, text=True, timeout=60)
     assert result.returncode == 0, result
     return result.stdout.strip()
+
+
+def is_connected(machine):
+    return machine.byline("status")["connectivity"] == "connected"
+
+
+def restart(machine, **settings):
+    machine.stop_daemon()
+    machine.start_daemon(**settings)
+    eventually("they meet", lambda: is_connected(machine))
 
 
 def watch(machine, *options):
@@ -50,15 +62,20 @@ def share(first, second, is_smb=False):
 
 def sync(first, second):
     shutil.copy2(first.story, second.story)
-    devices = ""
     for machine in (first, second):
         (machine.folder / ".stfolder").mkdir()
         watch(machine, "--copy", "--write-ignores")
+    start_syncthing(first, second)
+
+
+def start_syncthing(*machines):
+    devices = ""
+    for machine in machines:
         home = f"--home={machine.scratch}/syncthing"
         run(machine, "syncthing", "generate", home, "--no-default-folder", "--skip-port-probing")
         device = run(machine, "syncthing", "serve", home, "--device-id")
         devices += f'<device id="{device}"><address>tcp://10.77.0.{machine.number}:22000</address></device>'
-    for machine in (first, second):
+    for machine in machines:
         home = machine.scratch / "syncthing"
         settings = SYNCTHING.format(folder=machine.folder, devices=devices, number=machine.number)
         (home / "config.xml").write_text(settings)

@@ -34,7 +34,7 @@ class Mirror:
         return (self.members, self.locks) == (fresh.members, fresh.locks)
 
 
-def quick_restarts(ada, grace):
+def test_a_copy_of_the_locks_stays_correct_through_a_colleagues_quick_restarts(ada, grace):
     def is_watching():
         return any(one.get("folders") and one["state"] == "here" for one in grace.byline("who"))
 
@@ -49,7 +49,3 @@ def quick_restarts(ada, grace):
         ada.start_daemon()
     eventually("Grace knows the folder", is_watching)
     eventually("the mirror is current", lambda: mirror.is_current(grace))
-
-
-if __name__ == "__main__":
-    main({"quick_restarts": quick_restarts})

@@ -1,24 +1,23 @@
 """Ada's notifications in a real GNOME Shell and a real Plasma, with their default settings.
 
-The scenario reads the screen as a screen reader does, and clicks with the pointer. The log has the
+The test reads the screen as a screen reader does, and clicks with the pointer. The log has the
 notifications' traffic on the bus. Needs scripts/release/debian13.
 """
 
 import json
-import os
-from functools import partial
+import subprocess
+import sys
 from pathlib import Path
 from typing import NamedTuple
 
-import gi
-from gi.repository import GLib
+import pytest
 from harness import PROGRAMS, STORY, steadily
 from kit import ROOT, eventually
+from office_folders import is_connected
 from screen import PATIENCE_SECONDS, Screen, patiently
+from tools import needs_kde_office
 
-gi.require_version("Atspi", "2.0")
-from gi.repository import Atspi  # noqa: E402
-
+pytestmark = [needs_kde_office, pytest.mark.debian13, pytest.mark.only_debian13]
 SERVICE = "org.freedesktop.Notifications"
 # By default, Plasma closes a popup after 5 s, and GNOME a banner after 4 s.
 LASTING_SECONDS = 8
@@ -30,18 +29,12 @@ class Widget(NamedTuple):
     role: str
     name: str
     description: str
-    center: tuple
+    center: list
     children: list
 
     @classmethod
-    def read(cls, node):
-        """Copies an accessible object, with the parts of it that are on the screen."""
-        children = [
-            cls.read(child) for child in children_of(node)
-            if child.get_state_set().contains(Atspi.StateType.SHOWING)]
-        box = node.get_extents(Atspi.CoordType.SCREEN)
-        center = (box.x + box.width // 2, box.y + box.height // 2)
-        return cls(node.get_role_name(), node.get_name(), node.get_description(), center, children)
+    def read(cls, fields):
+        return cls(*fields[:-1], [cls.read(child) for child in fields[-1]])
 
     def parts(self):
         yield self
@@ -60,10 +53,6 @@ class Widget(NamedTuple):
         return next((button for button in self.buttons if button.name == name), None)
 
 
-def children_of(node):
-    return filter(None, map(node.get_child_at_index, range(node.get_child_count())))
-
-
 class Shell:
     """A desktop shell on a screen, where Byline's menu entry is installed."""
 
@@ -76,13 +65,14 @@ class Shell:
         runtime, data = screen.home / "run", ROOT / "scripts/package.d"
         runtime.mkdir(mode=0o700)
         screen.environment.update(XDG_RUNTIME_DIR=str(runtime), XDG_SESSION_TYPE="x11")
-        bus = screen.environment["DBUS_SESSION_BUS_ADDRESS"]
-        screen.environment["AT_SPI_BUS_ADDRESS"] = os.environ["AT_SPI_BUS_ADDRESS"] = bus
+        screen.environment["AT_SPI_BUS_ADDRESS"] = screen.bus
         entry = (data / "byline.desktop").read_text().replace("@bin@", PROGRAMS)
         screen.write(".local/share/applications/byline.desktop", entry)
         screen.write(".local/share/icons/hicolor/scalable/apps/byline.svg", (data / "byline.svg").read_text())
         screen.start("dbus-monitor", f"interface={SERVICE}")
         self.serve("org.a11y.atspi.Registry", "/usr/libexec/at-spi2-registryd")
+        reader = Path(__file__).with_name("screen_reader.py")
+        self.reader = screen.start(sys.executable, reader, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
 
     def serve(self, name, *command):
         """Starts a service, because the screen's bus starts none."""
@@ -95,16 +85,8 @@ class Shell:
 
     def windows(self):
         def probe():
-            desktop = Atspi.get_desktop(0)
-            desktop.clear_cache()
-            try:
-                shells = [one for one in children_of(desktop) if one.get_name() == self.program]
-                return [
-                    Widget.read(window) for shell in shells for window in children_of(shell)
-                    if window.get_state_set().contains(Atspi.StateType.SHOWING)]
-            except GLib.Error:
-                # A widget has gone while it was being read.
-                return None
+            print(self.program, file=self.reader.stdin, flush=True)
+            return [Widget.read(window) for window in json.loads(self.reader.stdout.readline())]
 
         return patiently(f"{self.program} can be read", probe)
 
@@ -245,13 +227,14 @@ def click_hands_over(shell, ada, grace):
     shell.screen.photograph(f"{shell.program}-given")
 
 
-def play(start_shell, ada, grace):
+@pytest.mark.parametrize("start_shell", [Gnome, Plasma])
+def test_a_shell_keeps_replaces_and_withdraws_notifications(start_shell, ada, grace):
     with Screen(ada.scratch, ada.environment) as screen:
         shell = start_shell(screen)
         ada.stop_daemon()
         ada.start_daemon(**screen.environment)
         for machine in (ada, grace):
-            patiently("they meet", lambda one=machine: one.byline("status")["connectivity"] == "connected")
+            patiently("they meet", lambda one=machine: is_connected(one))
         ada.byline("claim", STORY, "--wait")
         grace.sees("Ada")
 
@@ -259,7 +242,3 @@ def play(start_shell, ada, grace):
         alarm_returns_after_dismissal(shell, ada)
         alarm_is_replaced(shell, ada)
         click_hands_over(shell, ada, grace)
-
-
-if __name__ == "__main__":
-    main({"gnome": partial(play, Gnome), "plasma": partial(play, Plasma)})

@@ -1,10 +1,11 @@
 """An editor's screen with LibreOffice and the extension, operated with real key and mouse events.
 
-With BYLINE_PICTURES set to a directory, the scenarios leave screenshots there; with BYLINE_FAILURES, only of
+With BYLINE_PICTURES set to a directory, the tests leave screenshots there; with BYLINE_FAILURES, only of
 a failure. That needs ImageMagick.
 """
 
 import contextlib
+import functools
 import json
 import os
 import pathlib
@@ -13,7 +14,6 @@ import shutil
 import signal
 import socket
 import subprocess
-import sys
 
 from kit import ROOT, eventually, start
 
@@ -30,14 +30,14 @@ SETTINGS = {
     "/org.openoffice.Office.Writer/AutoFunction/Completion/Enable": "false",
     "/org.openoffice.Office.Linguistic/SpellChecking/IsSpellAuto": "false",
 }
+DRAFT = "The council met on Monday."
+HALF = " After three hours, the mayor said that"
+REST = " the bridge stays open."
 WINDOW_MANAGER = """<openbox_config xmlns="http://openbox.org/3.4/rc"><applications>
 <application class="*"><focus>yes</focus></application>
 <application type="normal"><maximized>yes</maximized></application>
 </applications></openbox_config>"""
-
-
-def wait(what, probe):
-    return eventually(what, probe, PATIENCE)
+wait = functools.partial(eventually, seconds=PATIENCE)
 
 
 def on_host(machine, *command, **variables):
@@ -393,8 +393,37 @@ def desktops(*machines, **options):
         for desktop in started:
             print(f"---- host {desktop.machine.number}: {desktop.title()}: {desktop.window}")
             print(*desktop.log.read_text().splitlines()[-40:], sep="\n")
-            desktop.picture(f"{sys.argv[1]}-{desktop.machine.number}", "BYLINE_FAILURES")
+            test = re.sub(r"\W+", "-", os.environ.get("PYTEST_CURRENT_TEST", "").partition("::")[2])
+            desktop.picture(f"{test}-{desktop.machine.number}", "BYLINE_FAILURES")
         raise
     finally:
         for desktop in started:
             desktop.shut_down()
+
+
+def begin(ada, grace, name="story.odt", password=None):
+    """Ada stops in mid-sentence, and Grace opens the document."""
+    ada.create(name, DRAFT, password)
+    wait("Grace has the file", (grace.machine.folder / name).exists)
+    ada.open(name, password)
+    ada.sees(DRAFT, editable=True)
+    assert not ada.machine.lock(ada.article)
+    ada.append(HALF)
+    if name.endswith(".odt"):
+        ada.sees(HALF)
+    grace.machine.sees("Ada", "unsaved", article=ada.article)
+    grace.open(name, password)
+    assert "Ada has had" in grace.sees(DRAFT, editable=False, bar="unsaved changes")["bars"]
+
+
+def take_over(ada, grace):
+    grace.press("Take over")
+    grace.sees(DRAFT + HALF, editable=True)
+    ada.sees(DRAFT + HALF, editable=False, bar="Grace took over", button="Take over")
+    wait("no bar follows", lambda: ada.shows() and ada.window["bars"].endswith("Your changes were saved."))
+
+
+def finish_sentence(grace):
+    grace.append(REST)
+    grace.save()
+    grace.sees(REST, modified=False)

@@ -1,17 +1,24 @@
 """On a share, Grace's program deletes the marker of Ada's, while Ada has unsaved text."""
 
-import functools
 import os
 import subprocess
 import time
 
 import office_folders
+import pytest
 from harness import STORY, steadily
 from kit import start
 from office_desktop import on_host, wait
-from text_editor import DRAFT, SETTLING_SECONDS, play, revision, share, stalled_share
+from seated import DRAFT, SETTLING_SECONDS, revision, seat, share, stalled_share
+from tools import needs, needs_desktop
 
+pytestmark = [pytest.mark.lab, needs_desktop, needs("kate", "bindfs")]
 SENTENCE = " Ada's sentence."
+
+
+@pytest.fixture
+def desks(desks):
+    yield from seat(desks, share)
 
 
 def open_in_terminal(desk, program):
@@ -47,14 +54,14 @@ def peek_in_nano(ada, grace):
     keeps_lock_without(".story.md.swp", ada, grace)
 
 
-def nano(ada, grace):
+def test_the_holder_keeps_her_lock_without_the_marker_of_nano(ada, grace):
     open_in_terminal(ada, "nano")
     ada.xdotool("key", "End", "type", SENTENCE)
     peek_in_nano(ada, grace)
     saves_and_quits(ada, grace, ["ctrl+s"], ["ctrl+x"])
 
 
-def vim(ada, grace):
+def test_the_holder_keeps_her_lock_without_the_marker_of_vim(ada, grace):
     open_in_terminal(ada, "vim")
     ada.xdotool("type", f"A{SENTENCE}")
     ada.xdotool("key", "Escape")
@@ -62,7 +69,7 @@ def vim(ada, grace):
     saves_and_quits(ada, grace, ["colon", "w", "Return"], ["colon", "q", "Return"])
 
 
-def vim_after_restart(ada, grace):
+def test_she_keeps_it_also_after_a_restart_of_her_watcher(ada, grace):
     open_in_terminal(ada, "vim")
     ada.xdotool("type", f"A{SENTENCE}")
     ada.xdotool("key", "Escape")
@@ -100,7 +107,7 @@ def steal_in_emacs(ada, grace):
     return [len(desk.notifications.shown) for desk in (ada, grace)]
 
 
-def emacs_reverts(ada, grace):
+def test_emacs_claims_again_after_its_marker_was_stolen(ada, grace):
     before = steal_in_emacs(ada, grace)
     ada.xdotool("key", "Escape", "x")
     answer(ada, "revert-buffer\r", "yes\r")
@@ -116,7 +123,7 @@ def emacs_reverts(ada, grace):
     assert not ada.machine.byline("conflicts") + grace.machine.byline("conflicts")
 
 
-def emacs_saves_old_buffer(ada, grace):
+def test_the_save_of_an_old_buffer_is_judged_after_its_marker_was_stolen(ada, grace):
     steal_in_emacs(ada, grace)
     ada.xdotool("key", "ctrl+x", "ctrl+s")
     answer(ada, "yes\r", "y")
@@ -124,7 +131,7 @@ def emacs_saves_old_buffer(ada, grace):
     assert revision(f"{DRAFT} Grace.") in dict(grace.versions()), grace.versions()
 
 
-def emacs_undoes_during_stall(ada, grace):
+def test_a_change_that_she_undoes_while_the_share_is_away_leaves_no_lock(ada, grace):
     office_folders.run(ada.machine, "byline", "folder", "add", ada.machine.folder, "--quiet-time", "5s")
     open_in_terminal(ada, "emacs")
     ada.xdotool("type", "x")
@@ -135,7 +142,7 @@ def emacs_undoes_during_stall(ada, grace):
     assert ada.program.poll() is None
 
 
-def kate(ada, grace):
+def test_the_holder_keeps_her_lock_without_the_marker_of_kate(ada, grace):
     ada.open(["kate", "--block"])
     ada.xdotool("key", "End", "type", SENTENCE)
     grace.machine.sees("Ada", "unsaved")
@@ -146,9 +153,3 @@ def kate(ada, grace):
     grace.xdotool("key", "alt+d")
     keeps_lock_without(marker, ada, grace)
     saves_and_quits(ada, grace, ["ctrl+s"], ["ctrl+q"])
-
-
-if __name__ == "__main__":
-    scenarios = (
-        nano, vim, vim_after_restart, kate, emacs_reverts, emacs_saves_old_buffer, emacs_undoes_during_stall)
-    main({scenario.__name__: functools.partial(play, scenario, share) for scenario in scenarios})

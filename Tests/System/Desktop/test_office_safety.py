@@ -4,11 +4,14 @@ import os
 import shutil
 import zipfile
 
+import pytest
 from harness import steadily
-from office_desktop import desktops, wait
+from office_desktop import DRAFT, HALF, REST, begin, desktops, take_over, wait
 from office_folders import share, watch
-from office_windows import DRAFT, HALF, REST, begin, take_over
+from tools import needs_desktop
 
+# A holder has five seconds for several stores.
+pytestmark = [needs_desktop, pytest.mark.alone, pytest.mark.debian13]
 INPUT_LINE = (700, 141)
 
 
@@ -18,10 +21,10 @@ def kept_content(desktop, suffix):
     return zipfile.ZipFile(kept).read("content.xml").decode()
 
 
-def second_sheet(*machines):
+def test_a_second_sheet_of_a_csv_file_is_not_lost(desks):
     """A CSV file is handed over while it can hold everything, and is left alone once it cannot."""
-    share(*machines)
-    with desktops(*machines) as (ada, grace):
+    share(*desks)
+    with desktops(*desks) as (ada, grace):
         ada.machine.folder.joinpath("poll.csv").write_text("Votes\n")
         ada.open("poll.csv")
         ada.append(" counted\nNorth")
@@ -55,10 +58,11 @@ def second_sheet(*machines):
         assert ada.file.read_bytes() == original
 
 
-def own_save(*machines):
+@pytest.mark.release
+def test_a_reload_keeps_what_her_own_save_has_dropped(desks, grace):
     """She has saved a footnote into a text file, which drops it. The reload must not."""
-    share(*machines)
-    with desktops(machines[0]) as (ada,):
+    share(*desks)
+    with desktops(desks[0]) as (ada,):
         ada.create("brief.txt", DRAFT)
         ada.open("brief.txt")
         ada.append(HALF)
@@ -67,24 +71,25 @@ def own_save(*machines):
         ada.type("Source")
         ada.save()
         ada.sees(modified=False)
-        machines[1].sees("Ada", "saved", article=ada.article)
-        machines[1].byline("take", ada.article, "--yes")
+        grace.sees("Ada", "saved", article=ada.article)
+        grace.byline("take", ada.article, "--yes")
         ada.sees(HALF, editable=False)
         assert "Source" in kept_content(ada, ".odt")
 
 
-def merge_beside_window(*machines):
+@pytest.mark.release
+def test_a_merge_waits_for_her_window_which_then_shows_the_result(desks):
     """A merge waits for the changes in her window, and an unchanged window gets the result."""
-    files = [machine.folder / "brief.txt" for machine in machines]
-    for machine, file in zip(machines, files, strict=True):
+    files = [machine.folder / "brief.txt" for machine in desks]
+    for machine, file in zip(desks, files, strict=True):
         file.write_text("One.\n\nTwo.\n")
         os.utime(file, (1e9, 1e9))
         watch(machine, "--copy", "--markers-excluded")
-    for machine, edit in zip(machines, ("s/One/Ada/", "s/Two/Grace/"), strict=True):
+    for machine, edit in zip(desks, ("s/One/Ada/", "s/Two/Grace/"), strict=True):
         assert machine.run("edit", "brief.txt", "--", "sed", "-i", edit, "brief.txt").returncode == 0
     shutil.copy(files[1], files[0].with_name("brief.sync-conflict-20270115-091200-ABCDEFG.txt"))
-    wait("Ada knows", lambda: "conflictFile" in str(machines[0].byline("conflicts")))
-    with desktops(machines[0]) as (ada,):
+    wait("Ada knows", lambda: "conflictFile" in str(desks[0].byline("conflicts")))
+    with desktops(desks[0]) as (ada,):
         ada.open("brief.txt")
         ada.sees("Ada.", editable=True)
         ada.append("!")
@@ -99,17 +104,18 @@ def merge_beside_window(*machines):
         steadily("no alarm", lambda: "overwritten" not in ada.machine.run("folder", "list").stdout, 3)
 
 
-def detached_csv(*machines):
+@pytest.mark.release
+def test_a_csv_file_is_handed_over_from_behind_another_window(desks, grace):
     """A CSV file is handed over from behind another window, and comes back as CSV."""
-    share(*machines)
-    with desktops(machines[0]) as (ada,):
+    share(*desks)
+    with desktops(desks[0]) as (ada,):
         ada.machine.folder.joinpath("poll.csv").write_text("Votes\n")
         ada.open("poll.csv")
         ada.append(" counted\n")
-        machines[1].sees("Ada", "unsaved", article=(article := ada.article))
+        grace.sees("Ada", "unsaved", article=(article := ada.article))
         ada.create("notes.odt", DRAFT)
         ada.open("notes.odt")
-        machines[1].byline("take", article, "--yes")
+        grace.byline("take", article, "--yes")
         ada.name = "poll.csv"
         wait("the marker has gone", lambda: not ada.has_marker())
         assert "Votes counted" in ada.file.read_text()
@@ -117,10 +123,10 @@ def detached_csv(*machines):
         ada.sees("Votes counted", editable=False)
 
 
-def new_password(*machines):
+def test_a_cancelled_reload_loses_no_text(desks):
     """A reload whose question she cancels leaves the old text, and says so."""
-    share(*machines)
-    with desktops(machines[0]) as (ada,):
+    share(*desks)
+    with desktops(desks[0]) as (ada,):
         ada.create("story.odt", DRAFT)
         ada.open("story.odt")
         ada.sees(editable=True)
@@ -137,10 +143,10 @@ def new_password(*machines):
         assert ada.file.read_bytes() == encrypted
 
 
-def input_line(*machines):
+def test_unfinished_input_in_the_input_line_is_handed_over(desks):
     """Her first change is typed into Calc's input line, whose keys no handler sees."""
-    share(*machines)
-    with desktops(*machines) as (ada, grace):
+    share(*desks)
+    with desktops(*desks) as (ada, grace):
         ada.create("budget.ods", DRAFT)
         ada.open("budget.ods")
         ada.sees(editable=True)
@@ -158,17 +164,11 @@ def input_line(*machines):
         take_over(ada, grace)
 
 
-def microsoft_copy(*machines):
-    """A Word file is kept as OpenDocument before Byline saves it."""
-    share(*machines)
-    with desktops(*machines) as (ada, grace):
+@pytest.mark.release
+def test_a_word_file_is_kept_as_opendocument_before_a_save(desks):
+    share(*desks)
+    with desktops(*desks) as (ada, grace):
         begin(ada, grace, "story.docx")
         take_over(ada, grace)
         kept = ada.kept_file()
         assert kept.suffix == ".odt" and ada.read(kept) == DRAFT + HALF
-
-
-if __name__ == "__main__":
-    scenarios = (
-        second_sheet, own_save, merge_beside_window, detached_csv, new_password, input_line, microsoft_copy)
-    main({one.__name__: one for one in scenarios})

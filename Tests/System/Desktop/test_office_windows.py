@@ -3,42 +3,14 @@
 import os
 import signal
 
+import pytest
 from harness import steadily
-from kit import eventually, lab
-from office_desktop import desktops, wait
-from office_folders import share, sync
+from kit import eventually
+from office_desktop import DRAFT, HALF, REST, begin, desktops, finish_sentence, take_over, wait
+from office_folders import GERMAN, restart, share, sync
+from tools import needs, needs_desktop, needs_kde_office, skip_without_fuse
 
-DRAFT = "The council met on Monday."
-HALF = " After three hours, the mayor said that"
-REST = " the bridge stays open."
-
-
-def begin(ada, grace, name="story.odt", password=None):
-    """Ada stops in mid-sentence, and Grace opens the document."""
-    ada.create(name, DRAFT, password)
-    wait("Grace has the file", (grace.machine.folder / name).exists)
-    ada.open(name, password)
-    ada.sees(DRAFT, editable=True)
-    assert not ada.machine.lock(ada.article)
-    ada.append(HALF)
-    if name.endswith(".odt"):
-        ada.sees(HALF)
-    grace.machine.sees("Ada", "unsaved", article=ada.article)
-    grace.open(name, password)
-    assert "Ada has had" in grace.sees(DRAFT, editable=False, bar="unsaved changes")["bars"]
-
-
-def take_over(ada, grace):
-    grace.press("Take over")
-    grace.sees(DRAFT + HALF, editable=True)
-    ada.sees(DRAFT + HALF, editable=False, bar="Grace took over", button="Take over")
-    wait("no bar follows", lambda: ada.shows() and ada.window["bars"].endswith("Your changes were saved."))
-
-
-def finish_sentence(grace):
-    grace.append(REST)
-    grace.save()
-    grace.sees(REST, modified=False)
+pytestmark = [needs_desktop, pytest.mark.alone, pytest.mark.debian13]
 
 
 def hand_over(*machines, **options):
@@ -59,30 +31,24 @@ def hand_over(*machines, **options):
         ada.machine.sees_free(ada.article)
 
 
-def on_share(*machines):
-    share(*machines)
-    hand_over(*machines)
+@pytest.mark.parametrize("join", [share, sync])
+def test_a_hand_over_loses_no_unsaved_text(desks, join):
+    join(*desks)
+    hand_over(*desks)
 
 
-def under_wayland(*machines):
-    share(*machines)
-    hand_over(*machines, is_wayland=True)
+@needs_kde_office
+@pytest.mark.only_debian13
+@pytest.mark.parametrize("options", [{"is_wayland": True}, {"toolkit": "kf6"}], ids=["wayland", "kde"])
+def test_a_hand_over_loses_no_unsaved_text_on_other_desktops(desks, options):
+    share(*desks)
+    hand_over(*desks, **options)
 
 
-def under_kde(*machines):
-    share(*machines)
-    hand_over(*machines, toolkit="kf6")
-
-
-def with_syncthing(*machines):
-    sync(*machines)
-    hand_over(*machines)
-
-
-def kills(*machines):
+def test_crashes_during_a_hand_over_lose_no_unsaved_text(desks):
     """Ada's server dies with a yield unanswered, and her LibreOffice before Grace has the file."""
-    share(*machines)
-    with desktops(*machines) as (ada, grace):
+    share(*desks)
+    with desktops(*desks) as (ada, grace):
         begin(ada, grace)
         ada.keys("ctrl+s")
         wait("Grace sees the save", lambda: grace.shows(HALF) and "unsaved" not in grace.window["bars"])
@@ -116,10 +82,11 @@ def kills(*machines):
         assert ada.read(ada.file) == DRAFT + HALF + REST
 
 
-def formats(*machines):
+@pytest.mark.release
+def test_every_format_is_handed_over(desks):
     """In Calc and Impress, Ada is still typing in the cell or the title."""
-    share(*machines)
-    with desktops(*machines) as (ada, grace):
+    share(*desks)
+    with desktops(*desks) as (ada, grace):
         for suffix in ("docx", "ods", "xlsx", "odp", "pptx"):
             begin(ada, grace, f"Brücke (100%) #{suffix}.{suffix}")
             # A new time alone must not stop the save: an SMB server sets it late.
@@ -130,9 +97,10 @@ def formats(*machines):
                 desktop.close()
 
 
-def asking(*machines):
-    share(*machines)
-    with desktops(*machines) as (ada, grace):
+@pytest.mark.release
+def test_the_bars_wait_ask_give_and_decline(desks):
+    share(*desks)
+    with desktops(*desks) as (ada, grace):
         begin(ada, grace)
         # Starting LibreOffice with the file shows no "Document in Use" either.
         grace.quit()
@@ -158,10 +126,11 @@ def asking(*machines):
         grace.sees(HALF + " the bridge")
 
 
-def readers(*machines):
+@pytest.mark.release
+def test_a_reader_blocks_nobody(desks):
     """An unchanged window blocks nobody, and one that its editor made read-only stays so."""
-    share(*machines)
-    with desktops(*machines) as (ada, grace):
+    share(*desks)
+    with desktops(*desks) as (ada, grace):
         ada.create("story.odt", DRAFT)
         ada.open("story.odt")
         ada.sees(editable=True)
@@ -186,10 +155,11 @@ def readers(*machines):
         ada.machine.sees_viewing("Grace", [])
 
 
-def refusals(*machines):
+@pytest.mark.release
+def test_a_loser_cannot_save_over_the_holders_text(desks):
     """With the save at a hand-over turned off, Ada's text is kept, and she cannot save over Grace's."""
-    share(*machines)
-    with desktops(*machines) as (ada, grace):
+    share(*desks)
+    with desktops(*desks) as (ada, grace):
         def is_refused(times):
             wait("the save is refused", lambda: ada.log.read_text().count('"allowed": false') >= times)
             ada.sees(HALF, modified=True, bar="was not saved")
@@ -231,10 +201,11 @@ def refusals(*machines):
         grace.sees(DRAFT, editable=True)
 
 
-def autosave(*machines):
+@pytest.mark.release
+def test_the_timer_does_not_save_without_the_lock(desks, grace):
     """LibreOffice's timer, which cannot be set below a minute, does not save without the lock."""
-    share(*machines)
-    with desktops(machines[0]) as (ada,):
+    share(*desks)
+    with desktops(desks[0]) as (ada,):
         ada.ask("save_every_minute")
         ada.name = "story.odt"
         ada.create(ada.name, DRAFT)
@@ -244,17 +215,18 @@ def autosave(*machines):
         ada.fill_screen()
         ada.append(HALF)
         ada.sees(HALF)
-        machines[1].sees("Ada", "unsaved", article=ada.article)
-        machines[1].byline("take", ada.article, "--yes", "--now")
+        grace.sees("Ada", "unsaved", article=ada.article)
+        grace.byline("take", ada.article, "--yes", "--now")
         eventually("the timer tries to save", lambda: '"allowed": false' in ada.log.read_text(), 180)
         ada.sees(HALF, modified=True, bar="was not saved")
         assert ada.read(ada.file) == DRAFT
 
 
-def passwords(*machines):
+@pytest.mark.release
+def test_a_document_stays_encrypted(desks):
     """A save at a hand-over and a kept version stay encrypted, and a reload does not ask again."""
-    share(*machines)
-    with desktops(*machines) as (ada, grace):
+    share(*desks)
+    with desktops(*desks) as (ada, grace):
         for name in ("story.odt", "other.docx"):
             begin(ada, grace, name, "secret")
             take_over(ada, grace)
@@ -267,10 +239,13 @@ def passwords(*machines):
             assert grace.kept_text("secret") == DRAFT + HALF + REST
 
 
-def no_handle(*machines):
+@pytest.mark.release
+@needs("bindfs")
+def test_on_smb_a_read_only_window_keeps_no_handle(desks):
     """On SMB, a read-only window neither keeps the file open nor follows the holder's saves."""
-    share(*machines, is_smb=True)
-    with desktops(*machines) as (ada, grace):
+    skip_without_fuse()
+    share(*desks, is_smb=True)
+    with desktops(*desks) as (ada, grace):
         begin(ada, grace, "story.docx")
         assert ada.has_handle() and not grace.has_handle()
         take_over(ada, grace)
@@ -281,10 +256,11 @@ def no_handle(*machines):
         ada.sees(REST, editable=True)
 
 
-def outages(*machines):
+@pytest.mark.release
+def test_she_can_save_during_an_outage(desks, grace):
     """Ada can save while her server hangs or her daemon is away. Other files are never reported."""
-    share(*machines)
-    with desktops(machines[0]) as (ada,):
+    share(*desks)
+    with desktops(desks[0]) as (ada,):
         for name in ("../private.odt", "story.odt"):
             ada.create(name, DRAFT)
             ada.open(name)
@@ -305,8 +281,8 @@ def outages(*machines):
         ada.sees(bars="")
 
         ada.close_one("private.odt")
-        machines[1].sees_free(ada.article)
-        machines[1].byline("claim", ada.article)
+        grace.sees_free(ada.article)
+        grace.byline("claim", ada.article)
         ada.open("story.odt")
         ada.sees(editable=False, button="Take over")
         os.kill(ada.machine.byline("status")["pid"], signal.SIGTERM)
@@ -315,51 +291,53 @@ def outages(*machines):
         ada.sees(editable=False, button="Take over")
 
 
-def unknown_api(*machines):
+@pytest.mark.release
+def test_the_extension_turns_itself_off_if_libreoffice_lacks_a_method(desks, grace):
     """Ada's extension turns itself off in mid-sentence. Her watcher then protects her documents."""
-    share(*machines)
-    with desktops(machines[0]) as (ada,):
+    share(*desks)
+    with desktops(desks[0]) as (ada,):
         for name in ("next.odt", "story.odt"):
             ada.create(name, DRAFT)
         ada.open("story.odt")
         ada.append(HALF)
-        machines[1].sees("Ada", "unsaved", article=ada.article)
+        grace.sees("Ada", "unsaved", article=ada.article)
         ada.ask("remove_method")
-        machines[1].byline("ask", ada.article, "--within", "1h")
+        grace.byline("ask", ada.article, "--within", "1h")
         ada.sees(HALF, editable=True, bar="is off")
         ada.picture("off")
         wait("its server ends", lambda: not ada.server())
         finish_sentence(ada)
         assert ada.read(ada.file) == DRAFT + HALF + REST
-        wait("the watcher records the save", lambda: machines[1].lock(ada.article)["lastRevision"])
-        machines[1].sees("Ada", "possiblyUnsaved", article=ada.article)
-        steadily("nobody is alarmed", lambda: not machines[1].byline("folder", "list")["alerts"], 3)
-        assert machines[1].run("claim", ada.article).returncode == 3
+        wait("the watcher records the save", lambda: grace.lock(ada.article)["lastRevision"])
+        grace.sees("Ada", "possiblyUnsaved", article=ada.article)
+        steadily("nobody is alarmed", lambda: not grace.byline("folder", "list")["alerts"], 3)
+        assert grace.run("claim", ada.article).returncode == 3
 
         ada.open("next.odt")
-        machines[1].sees("Ada", article=ada.article)
+        grace.sees("Ada", article=ada.article)
         ada.sees(DRAFT, editable=True, bars="")
         assert "getNothing" in ada.log.read_text()
-        # Any other traceback fails the scenario.
+        # Any other traceback fails the test.
         ada.log.write_text("")
 
 
-def first_in(*machines):
+@pytest.mark.release
+def test_the_first_in_the_office_can_take_over_anyway(lab, desks, grace):
     """Grace still holds yesterday's article, and Ada is the first in the office."""
     lab("router", "answering")
-    share(*machines)
-    with desktops(machines[0]) as (ada,):
+    share(*desks)
+    with desktops(desks[0]) as (ada,):
         ada.create("story.odt", DRAFT)
-        machines[1].byline("claim", "Articles/story.odt")
-        machines[0].sees("Grace", article="Articles/story.odt")
+        grace.byline("claim", "Articles/story.odt")
+        ada.machine.sees("Grace", article="Articles/story.odt")
         wait(
             "it is her office",
-            lambda: any(one["known"] for one in machines[0].byline("networks")["networks"]),
+            lambda: any(one["known"] for one in ada.machine.byline("networks")["networks"]),
         )
-        for machine in machines:
+        for machine in desks:
             machine.stop_daemon()
-        machines[0].start_daemon()
-        wait("she is alone", lambda: machines[0].byline("status")["connectivity"] == "alone")
+        ada.machine.start_daemon()
+        wait("she is alone", lambda: ada.machine.byline("status")["connectivity"] == "alone")
 
         ada.open("story.odt")
         window = ada.sees(DRAFT, editable=False, bar="cannot be reached", button="Take over anyway")
@@ -369,14 +347,34 @@ def first_in(*machines):
         ada.sees(DRAFT, editable=True)
         ada.picture("first-in-taken")
         finish_sentence(ada)
-        machines[1].start_daemon()
-        machines[1].sees("Ada", article=ada.article)
+        grace.start_daemon()
+        grace.sees("Ada", article=ada.article)
 
 
-SCENARIOS = (
-    on_share, with_syncthing, kills, formats, asking, readers, refusals, passwords, no_handle, outages,
-    autosave, unknown_api, under_wayland, under_kde, first_in,
-)
-
-if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in SCENARIOS})
+def test_the_bars_follow_the_daemons_language(desks):
+    """Only the daemon gets the locale."""
+    for machine in desks:
+        restart(machine, **machine.environment | GERMAN)
+    share(*desks)
+    with desktops(*desks) as (ada, grace):
+        ada.create("story.odt", DRAFT)
+        ada.open("story.odt")
+        ada.append(HALF)
+        ada.sees(HALF)
+        grace.machine.sees("Ada", "unsaved", article=ada.article)
+        grace.open("story.odt")
+        grace.sees(DRAFT, editable=False, bar="Ada hat ungespeicherte Änderungen.")
+        grace.picture("german-held")
+        grace.press("Anfragen")
+        ada.sees(bar="Grace fragt dieses Dokument an.", button="Übergeben")
+        ada.picture("german-asked")
+        grace.picture("german-waiting")
+        grace.press("Übernehmen")
+        grace.sees(DRAFT + HALF, editable=True)
+        ada.sees(editable=False, bar="Was Sie geändert haben, wurde gespeichert.")
+        ada.picture("german-yielded")
+        grace.signal_server(signal.SIGSTOP)
+        grace.append(" more")
+        grace.save()
+        grace.sees(bar="Byline antwortet nicht.")
+        grace.picture("german-no-server")

@@ -6,11 +6,15 @@ import pathlib
 import shutil
 import signal
 
+import pytest
 from harness import STORY
 from kit import ROOT
 from notifications import Notifications
+from office_folders import GERMAN, restart
 from screen import Screen, patiently
+from tools import needs_desktop
 
+pytestmark = [needs_desktop, pytest.mark.debian13]
 ASK, WAIT, STOP = "Ask for This Article", "Wait for This Article", "Stop Waiting"
 TAKE = "Take Over from Ada"
 SETTINGS = """[org/gnome/nautilus/preferences]
@@ -75,7 +79,7 @@ def survive_daemon_faults(files, held, grace):
     files.shows(held, "Ada", ASK, WAIT, TAKE)
 
 
-def locks(ada, grace):
+def test_the_file_manager_shows_locks(ada, grace):
     for number in range(5000):
         (grace.folder / f"wire-{number}.md").touch()
     names = ("wire-4999.md", "Cafe\u0301 <b>100%.md", "zero\u200bwidth.md", f"{'very ' * 49}long.md")
@@ -102,5 +106,18 @@ def locks(ada, grace):
         patiently("the feed ends with Files", lambda: "python3" not in screen.processes().values())
 
 
-if __name__ == "__main__":
-    main({"locks": locks})
+def test_files_and_notifications_follow_the_daemons_language(ada, grace):
+    with Screen(grace.scratch, grace.environment) as screen:
+        notifications = Notifications(screen.bus)
+        grace.environment = screen.environment
+        # Only the daemon gets the locale.
+        restart(grace, **screen.environment | GERMAN)
+        ada.byline("claim", STORY)
+        window = Files(screen, grace.folder)
+        ask, take = "Diesen Artikel anfragen", "Von Ada übernehmen"
+        window.shows(grace.story, "Ada", ask, "Auf diesen Artikel warten", take)
+        window.choose(grace.story, "Auf diesen Artikel warten")
+        window.shows(grace.story, "Ada (Sie warten)", ask, "Nicht mehr warten", take)
+        notifications.sees("she learns her place", lambda one: "Nummer 1 in der Warteschlange" in one.text)
+        ada.byline("release", STORY)
+        notifications.sees("it is her turn", lambda one: f"Ada hat Ihnen {STORY} übergeben." in one.text)

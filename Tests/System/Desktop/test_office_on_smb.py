@@ -4,12 +4,14 @@ import json
 import subprocess
 import time
 
+import pytest
 from harness import steadily
 from kit import ROOT, eventually, start
-from office_desktop import RESTART_STATUS, desktops, on_host
+from office_desktop import DRAFT, HALF, REST, RESTART_STATUS, desktops, on_host
 from office_folders import run
-from office_windows import DRAFT, HALF, REST
+from tools import EDITORS, needs
 
+pytestmark = [needs(*EDITORS, ".build/guest"), pytest.mark.release, pytest.mark.alone]
 NAME = "story.docx"
 ARTICLE = f"Articles/{NAME}"
 # Samba stays in the first host's namespace, which has this number once a guest has taken its address.
@@ -100,8 +102,8 @@ def boot(screens):
     return guests
 
 
-def on_cifs(*machines):
-    with desktops(*machines) as screens:
+def test_a_read_only_window_keeps_no_file_open_and_a_take_over_moves_unsaved_text(desks):
+    with desktops(*desks) as screens:
         screens[0].create(NAME, DRAFT)
         ada, grace = boot(screens)
         file = ada.machine.folder / NAME
@@ -124,7 +126,3 @@ def on_cifs(*machines):
         wait("Ada has no handle", lambda: not ada.has_handle())
         grace.ask("append", " End.")
         assert grace.ask("save_anyway")
-
-
-if __name__ == "__main__":
-    main({"on_cifs": on_cifs})

@@ -4,6 +4,7 @@ import functools
 import subprocess
 
 import pytest
+from kit import LAB
 
 needs = pytest.mark.needs
 EDITORS = ("soffice", "vim", "nano", "emacs", "tmux", "syncthing")
@@ -18,6 +19,14 @@ REDUX = "/usr/share/nodejs/redux/dist/redux.js"
 @functools.cache
 def succeeds(script):
     return subprocess.run(["sh", "-ec", script], capture_output=True).returncode == 0
+
+
+def ufw_and_firewalld():
+    """The first call may download them."""
+    return succeeds(f"'{LAB}' firewall --install")
+
+
+needs_firewalls = needs(ufw_and_firewalld)
 
 
 def node_18():

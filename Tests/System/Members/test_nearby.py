@@ -1,22 +1,19 @@
 """Joining by six digits: through pipes, with two browsers, and from a caller that follows Protocol.md."""
 
-import contextlib
-import hashlib
 import json
-import os
 import re
-import socket
-import ssl
 import subprocess
 import sys
-import threading
 import time
 
+import pytest
 from first_run import Desktop
 from harness import steadily
 from kit import ROOT, eventually, start
 from page import Page
+from tools import needs
 
+CALLER = ROOT / "Tests/System/Members/door_caller.py"
 PIPES = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
 
 
@@ -58,7 +55,7 @@ def compare(door, visitor):
     visitor.says(r"\[y/N\]")
 
 
-def commands(ada, grace):
+def test_a_newcomer_joins_by_six_digits_through_pipes_after_two_failed_tries(ada, grace):
     refused = grace.run("invite", "--nearby")
     assert refused.returncode != 0 and "only an admin" in refused.stderr, refused
     noor = Desktop(grace)
@@ -104,43 +101,43 @@ def leave_invite(ada, noor):
     return json.loads(visitor.ends(0))["code"]
 
 
-def restart(ada, grace):
+def test_a_doors_unused_invite_ends_at_a_restart(ada, grace):
     noor = Desktop(grace)
     ada.byline("invite", "--expires", "1d")
     ordinary = ada.byline("invites")
     code = leave_invite(ada, noor)
     assert len(ada.byline("invites")) == 2
-    ada.daemon.kill()
-    ada.daemon.wait()
+    ada.crash()
     ada.start_daemon()
     eventually("the restart withdraws it", lambda: ada.byline("invites") == ordinary)
     assert "withdrew" in noor.run("byline", "join", "-", "--name", "Noor", input=code).stderr
 
 
-def unused(ada, grace):
+def test_a_doors_unused_invite_ends_after_five_minutes(ada, grace):
     leave_invite(ada, Desktop(grace))
     time.sleep(285)
     assert len(ada.byline("invites")) == 1
     eventually("five minutes withdraw it", lambda: ada.byline("invites") == [])
 
 
-def second_subnet(ada, grace):
+def test_a_door_is_found_although_it_answers_from_another_subnet(ada, grace):
     """Only the answers from the other address of Ada's card arrive, and Noor cannot reach that one."""
     ada.stop_daemon()
-    subprocess.run([*ada.launcher(), "ip", "address", "add", "192.168.77.1/24", "dev", "eth0"], check=True)
+    ada.execute("ip", "address", "add", "192.168.77.1/24", "dev", "eth0")
     drop = "ip saddr 10.77.0.1 udp sport 5353 drop"
     rules = f"table inet t {{ chain c {{ type filter hook input priority 0; {drop}; }}; }}"
-    subprocess.run([*grace.launcher(), "nft", rules], check=True)
+    grace.execute("nft", rules)
     ada.start_daemon()
     door, visitor = open_door(ada), knock(Desktop(grace))
     visitor.says(r"opened by Ada on host-1 \(10\.77\.0\.1:")
     compare(door, visitor)
 
 
-def firewall(ada, grace):
+@needs("chromium")
+def test_a_door_behind_a_firewall_is_reported_with_its_address(ada, grace):
     """Ada's machine admits mDNS, but no connection."""
     rules = "table inet t { chain c { type filter hook input priority 0; tcp dport 7947 drop; }; }"
-    subprocess.run([*ada.launcher(), "nft", rules], check=True)
+    ada.execute("nft", rules)
     noor = Desktop(grace)
     open_door(ada)
     result = noor.run("byline", "join", "--nearby", "--name", "Noor", "--timeout", "15s")
@@ -151,73 +148,13 @@ def firewall(ada, grace):
     page.check("nearby-unreached")
 
 
-def fields(*values):
-    return b"".join(bytes([len(value)]) + value for value in values)
-
-
-def key_in(certificate):
-    return certificate.partition(bytes.fromhex("06032b6570032100"))[2][:32]
-
-
-class Caller:
-    """Calls Ada's daemon. It runs in the other host."""
-
-    def __init__(self, identity, protocol="byline-pair/1"):
-        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-        context.load_cert_chain(f"{identity}.pem", f"{identity}.key")
-        context.set_alpn_protocols([protocol])
-        self.link = context.wrap_socket(socket.create_connection(("10.77.0.1", 7947), 20))
-        self.reader = self.link.makefile("rb")
-        with open(f"{identity}.pem") as own:
-            self.keys = key_in(self.link.getpeercert(True)), key_in(ssl.PEM_cert_to_DER_cert(own.read()))
-
-    def send(self, frame):
-        self.link.sendall(len(frame).to_bytes(4) + frame)
-
-    def receive(self):
-        return self.reader.read(int.from_bytes(self.reader.read(4)))
-
-    def digits(self):
-        greeting, nonce, names = self.receive()[1:], os.urandom(32), fields(b"Eve", b"<b>pi</b>")
-        commitment = hashlib.sha256(fields(b"byline pairing commitment", *self.keys, nonce) + names)
-        self.send(b"\2" + fields(commitment.digest()))
-        content = fields(b"byline pairing digits", *self.keys, self.receive()[2:], nonce) + greeting + names
-        self.send(b"\4" + fields(nonce) + names)
-        return f"{int.from_bytes(hashlib.sha256(content).digest()[:8]) % 10**6:06}"
-
-
-def call(act, identity):
-    if act == "digits":
-        caller = Caller(identity)
-        print(caller.digits(), file=sys.stderr, flush=True)
-        assert caller.receive() == b"\5"
-    elif act == "flood":
-        def flood(frames):
-            for _ in range(150):
-                with contextlib.suppress(OSError):
-                    callers.append(Caller(identity))
-                    for frame in frames:
-                        callers[-1].send(frame)
-                time.sleep(0.1)
-
-        callers = []
-        for frames in ([], [b"\6"] * 100, [bytes(100_000)]):
-            threading.Thread(target=flood, args=[frames]).start()
-        eventually("more callers than strangers' links", lambda: len(callers) > 8)
-        print("flooding", file=sys.stderr, flush=True)
-    else:
-        caller = Caller(identity, act)
-        print(caller.link.selected_alpn_protocol(), caller.receive())
-
-
-def callers(ada, grace):
+def test_a_closed_door_says_nothing_and_callers_at_an_open_one_delay_nobody(ada, grace):
     identity = grace.scratch / "caller"
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=caller",
                     "-keyout", f"{identity}.key", "-out", f"{identity}.pem"], check=True, capture_output=True)
 
     def caller(act):
-        command = [*grace.launcher(), sys.executable, "-B", __file__, "call", act, identity]
+        command = [*grace.launcher(), sys.executable, CALLER, act, identity]
         return Talk(start(command, **PIPES))
 
     def is_closed():
@@ -247,7 +184,13 @@ def callers(ada, grace):
     assert is_closed() and ada.byline("invites") == []
 
 
-def browsers(ada, grace):
+@needs("chromium")
+@pytest.mark.parametrize("has_avahi", [False, True])
+def test_a_newcomer_joins_by_six_digits_with_two_browsers(lab, ada, grace, has_avahi):
+    if has_avahi:
+        lab("avahi", 1, "start")
+        lab("avahi", 2, "start")
+        eventually("Ada uses it", lambda: ada.byline("status")["discovery"] == "avahi")
     noor = Desktop(grace)
     page, board = noor.choose_in_menu(), Page.on(ada)
     page.sees("#no-doors", "Add a colleague")
@@ -309,7 +252,8 @@ def fold_invitation(page, board):
     page.sees("#digits", " ")
 
 
-def morning(ada, grace):
+@needs("chromium")
+def test_a_namesake_is_reported_and_the_next_colleague_joins_by_six_digits(ada, grace):
     """Grace has reinstalled her machine, and the next colleague is waiting."""
     desktop = Desktop(grace)
     page, board = desktop.choose_in_menu(), Page.on(ada)
@@ -350,7 +294,8 @@ def morning(ada, grace):
     board.sees("dialog", "Noor on laptop-7 wants to join")
 
 
-def queue(ada, grace):
+@needs("chromium")
+def test_a_newcomers_page_waits_for_her_turn_at_the_door(ada, grace):
     """Noor's page waits while a colleague joins, and across the closed door. A script does not wait."""
     noor = Desktop(grace)
     page, door = noor.choose_in_menu(), open_door(ada)
@@ -369,19 +314,3 @@ def queue(ada, grace):
     door.type(page.sees("#digits", " "))
     page.click("#matched")
     page.sees("[data-editor=Ada][data-here=true]")
-
-
-def with_avahi(ada, grace):
-    for machine in (ada, grace):
-        subprocess.run([ROOT / "scripts/lab", "avahi", str(machine.number), "start"], check=True)
-    eventually("Ada uses it", lambda: ada.byline("status")["discovery"] == "avahi")
-    browsers(ada, grace)
-
-
-SCENARIOS = [commands, restart, unused, second_subnet, firewall, callers]
-SCENARIOS += [browsers, morning, queue, with_avahi]
-
-if sys.argv[1] == "call":
-    call(*sys.argv[2:])
-else:
-    main({one.__name__: one for one in SCENARIOS})

@@ -10,10 +10,12 @@ import signal
 import subprocess
 import time
 
+import kit
+import pytest
 from first_run import ARTICLE, Desktop
 from guests import GATEWAY
 from harness import steadily
-from kit import eventually, lab, start
+from kit import eventually, start
 
 
 class Member(Desktop):
@@ -67,9 +69,15 @@ class Member(Desktop):
         start(self.command(program, "-c", script, marker), cwd=self.folder, stdin=subprocess.PIPE)
 
 
+@pytest.fixture
+def members(lab, monkeypatch):
+    """`members(2)` returns two accounts without a newsroom, each on its own host."""
+    monkeypatch.setattr(kit, "patience_seconds", 25)
+    return lambda count: [Member(host) for host in lab.up(count)]
+
+
 def found_old_newsroom(ada, grace, linus, noor):
     """Returns its recovery code."""
-    lab("router", "answering")
     recovery = ada.byline("init", "Gazette", "--name", "Ada")["recovery"]
     ada.start_daemon()
     for member, name in ((grace, "Grace"), (linus, "Linus"), (noor, "Noor")):
@@ -180,8 +188,9 @@ def return_from_holiday(noor, grace):
     eventually("she is a member", lambda: "Noor" in grace.roles())
 
 
-def move(*machines):
-    ada, grace, linus, noor = map(Member, machines)
+def test_three_members_move_to_a_new_newsroom_and_the_absent_fourth_is_warned(lab, members):
+    ada, grace, linus, noor = members(4)
+    lab("router", "answering")
     recovery = found_old_newsroom(ada, grace, linus, noor)
     found_new_newsroom(grace, ada)
     hear_of_move_among_colleagues(ada)
@@ -191,8 +200,8 @@ def move(*machines):
     return_from_holiday(noor, grace)
 
 
-def interrupted(*machines):
-    ada, grace, linus = map(Member, machines)
+def test_an_interrupted_move_keeps_the_recovery_code_and_the_history_and_leaves_no_lock(lab, members):
+    ada, grace, linus = members(3)
     lab("router", "answering")
     ada.found()
     for member, name in ((grace, "Grace"), (linus, "Linus")):
@@ -214,9 +223,8 @@ def interrupted(*machines):
     eventually("his old lock is released", lambda: not ada.byline("locks"))
 
 
-def renamed(*machines):
-    """A founder who corrects the new newsroom's name still warns the colleague who stayed behind."""
-    ada, grace = map(Member, machines)
+def test_a_founder_who_starts_afresh_twice_still_warns_her_first_newsroom(members):
+    ada, grace = members(2)
     ada.found()
     grace.byline("join", ada.invite(), "--name", "Grace")
     for name in ("Curier", "Courier"):
@@ -225,9 +233,9 @@ def renamed(*machines):
     eventually("she is warned", ada.is_warned)
 
 
-def mounted(*machines):
+def test_a_home_that_is_a_mount_point_keeps_its_daemon_and_the_invitation(members):
     """Files cannot be moved out of a home that is a mount point."""
-    ada, grace = map(Member, machines)
+    ada, grace = members(2)
     ada.found()
     home = grace.home / ".local/state/byline"
     home.mkdir(parents=True, mode=0o700)
@@ -241,9 +249,8 @@ def mounted(*machines):
     grace.byline("join", code, "--name", "Grace", "--home", grace.home / "other")
 
 
-def hosting(*machines):
-    """A host who moves is told of her guest's article, and to invite the guest again."""
-    ada = Member(machines[0])
+def test_a_host_who_moves_is_told_of_her_guest_and_the_guests_article(members):
+    (ada,) = members(1)
     ada.found()
     ada.run("byline", "seats", "enable", "--url", GATEWAY, check=True)
     eventually("the gateway runs", lambda: ada.byline("seats", "list").get("pid"))
@@ -259,8 +266,3 @@ def hosting(*machines):
     command = ("init", "Courier", "--replace")
     eventually("her article is named", lambda: "become free: mayor" in ada.refusal(*command))
     assert "Mia, as a guest" in ada.run("byline", *command, "--yes", check=True).stdout
-
-
-if __name__ == "__main__":
-    scenarios = (move, interrupted, renamed, mounted, hosting)
-    main({scenario.__name__: scenario for scenario in scenarios}, is_founded=False)

@@ -260,13 +260,22 @@ class Page:
         self.call("Browser.grantPermissions", permissions=["clipboardReadWrite", "clipboardSanitizedWrite"])
         return self.run("() => navigator.clipboard.readText()")
 
-    def check(self, name):
-        """Checks accessibility and wording, and takes pictures if BYLINE_PICTURES names a directory."""
+    def messages(self):
+        """Those of the console so far."""
+        self.run("() => {}")
+        return self.console
+
+    def violations(self):
+        """The serious and critical faults of accessibility that axe-core finds."""
         library = next((ROOT / ".build/python/lib").rglob("axe.min.js")).read_text()
         self.call("Runtime.evaluate", expression=library)
-        violations = self.run("""async () => (await axe.run()).violations
+        return self.run("""async () => (await axe.run()).violations
           .filter(({ impact }) => ["serious", "critical"].includes(impact))
           .map(({ id, nodes }) => `${id}: ${nodes[0].html}`)""")
+
+    def check(self, name):
+        """Checks accessibility and wording, and takes pictures if BYLINE_PICTURES names a directory."""
+        violations = self.violations()
         assert violations == [] and not self.errors, (violations, self.errors)
         text = self.run("() => document.body.innerText")
         assert not any(word in text for word in ("`", "daemon", "token", "unverified", "undefined")), text

@@ -1,4 +1,4 @@
-// Two real daemons for the tests of byline-redux. LabReduxClientTests.swift runs these tests on Ada's host
+// Two real daemons for the tests of byline-redux. test_redux_client.py runs these tests on Ada's host
 // in a lab. They start her daemon themselves, and reach Grace's through its socket in GRACE_HOME.
 
 import { spawn } from "node:child_process";

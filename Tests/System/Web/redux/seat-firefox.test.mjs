@@ -1,4 +1,5 @@
-// A guest in Firefox, on a host without Byline. seats.py runs it with her link in LINK, beside the example CMS.
+// A guest in Firefox, on a host without Byline. test_guest_browsers.py runs it beside the example CMS,
+// with her link in LINK.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

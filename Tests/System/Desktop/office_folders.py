@@ -5,19 +5,9 @@ import subprocess
 
 from kit import eventually, start
 from office_desktop import on_host, wait
+from syncthing import SYNCTHING
 
 GERMAN = {"LC_ALL": "de_DE.UTF-8"}
-# Syncthing contacts only the other lab host.
-SYNCTHING = """<configuration version="36">
-<folder id="articles" path="{folder}" type="sendreceive" rescanIntervalS="2" fsWatcherEnabled="true"
-  fsWatcherDelayS="1"><minDiskFree unit="%">0</minDiskFree><maxConflicts>10</maxConflicts>{devices}</folder>
-{devices}<gui enabled="false"/>
-<options><listenAddress>tcp://10.77.0.{number}:22000</listenAddress>
-<globalAnnounceEnabled>false</globalAnnounceEnabled><localAnnounceEnabled>false</localAnnounceEnabled>
-<relaysEnabled>false</relaysEnabled><natEnabled>false</natEnabled><urAccepted>-1</urAccepted>
-<crashReportingEnabled>false</crashReportingEnabled><autoUpgradeIntervalH>0</autoUpgradeIntervalH>
-<stunKeepaliveStartS>0</stunKeepaliveStartS><reconnectionIntervalS>5</reconnectionIntervalS></options>
-</configuration>"""
 
 
 def run(machine, *command):

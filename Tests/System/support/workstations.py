@@ -10,6 +10,7 @@ from pathlib import Path
 import kit
 from harness import PROGRAMS
 from kit import ROOT, NotYet, eventually
+from tools import skip_without_fuse
 
 STORY = "story.md"
 SCRIPTS = ROOT / "Tests/System/Folders/editors"
@@ -224,6 +225,8 @@ class Folders:
         With --share both use one directory, or each a mount of it. `prepare` is a shell command that runs on
         each workstation before its folder is added.
         """
+        if is_mounted:
+            skip_without_fuse()
         lab = self.lab
         lab.up(2)
         lab.found("Ada", "Grace", policy=policy)

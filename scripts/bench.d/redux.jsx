@@ -1,4 +1,4 @@
-// The page of `scripts/bench redux`: the list and the form of ReduxApps.md, and two textareas without Byline.
+// The page of `scripts/bench redux`: the manual's list and form, and two textareas without Byline.
 
 import { setUpByline } from "../../Sources/Web/redux/byline-redux.js";
 import { useArticle, useStatus } from "../../Sources/Web/redux/react.js";

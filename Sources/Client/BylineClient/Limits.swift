@@ -6,7 +6,6 @@ public enum Limits {
     /// exceeds the 30 days in which a colleague's machine repeats its message of an overwrite.
     package static let versionDays = 45
     /// Maximum UTF-8 bytes in an article id, so that a claim fits in one multicast packet.
-    /// See Architecture.md, Transport.
     public static let articleBytes = 256
     /// Maximum bytes in a Unix socket's path: `sockaddr_un.sun_path` holds 108, including the NUL.
     public static let socketPathBytes = 107

@@ -11,8 +11,8 @@ struct Byline: AsyncParsableCommand {
         abstract: "See who is editing which article, and lock the articles that you edit.",
         discussion: """
             `byline` is the client of `bylined`, the daemon that runs on every editor's machine. \
-            Without a command, it shows who is online, what you hold and what needs your \
-            attention. On a new machine, it shows how to get started.
+            Without a command, it shows who is online, who holds which article, and what needs \
+            your attention. On a new machine, it shows how to get started.
 
             EXAMPLES
               byline init Gazette --name Ada      create a newsroom

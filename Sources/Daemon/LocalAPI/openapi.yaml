@@ -469,7 +469,7 @@ paths:
       summary: Examines this machine and its network, like `byline doctor --json`.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: 'The report; see reference/Doctor.md', content: { application/json: { schema: { $ref: '#/components/schemas/DoctorReport' } } } }
+        '200': { description: The report, content: { application/json: { schema: { $ref: '#/components/schemas/DoctorReport' } } } }
         '409': { $ref: '#/components/responses/Failed' }
   /v1/machine/suggestions:
     get:
@@ -744,7 +744,7 @@ paths:
   /v1/members/leave:
     post:
       tags: [Members and invites]
-      summary: Removes this daemon's member from the newsroom permanently. An admin cannot leave, and must be removed instead.
+      summary: Removes this daemon's member from the newsroom permanently. An admin who has colleagues must be removed instead.
       requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { confirmed: { $ref: '#/components/schemas/MemberRequest/properties/confirmed' } } } } } }
       responses: *memberResponses
   /v1/members/rename:
@@ -808,7 +808,11 @@ paths:
   /v1/notices:
     get:
       tags: [Events and actions]
-      summary: Lists the notices that this editor has not seen, oldest first. They report lost locks (`lost`), answers (`answered`), two saves from one revision (`revisionForked`), a colleague's work on an article that this editor keeps (`overlapped`), changes to this member's role or membership (`promoted`, `removed`, `rekeyed`) and, for admins, keys that two machines use (`cloned`) and uses of the recovery code. Notices survive restarts.
+      summary: Lists the notices that this editor has not seen, oldest first.
+      description: |
+        They report lost locks (`lost`), answers (`answered`), two saves from one revision (`revisionForked`), a colleague's work on an article that this editor keeps (`overlapped`), changes to this member's role or membership (`promoted`, `removed`, `rekeyed`) and, for admins, keys that two machines use (`cloned`) and uses of the recovery code. Notices survive restarts.
+
+        For a fork, each of its two editors gets one `revisionForked`, and a machine keeps up to 1,024 of them. A claim carries only its last save, so the notice may be missed if a third editor continued one of the texts before the machines met, if one editor's save replaced the other's and was then continued, or if over 30 saves followed. It may be false after an undo that this machine never learned of. For a folder's file, only two saves with the same base are reported.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: 'Events of the types `removed`, `rekeyed`, `promoted`, `lost`, `answered`, `cloned`, `overlapped` and `revisionForked`', content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Event' } } } } }
@@ -1253,7 +1257,7 @@ components:
           items:
             type: object
             properties:
-              code: { type: string, description: A code of reference/Doctor.md }
+              code: { type: string, description: The fault's stable name, examples: [not-joined, other-newsroom, no-daemon, daemon-hung, home-unusable, bad-settings, daemon-warning, no-network, wrong-interface, dead-route, vpn-captures-route, firewall-here, port-outside-profile, firewall-guests, guest-problem, firewall-colleague, client-isolation, one-way, colleague-silent, peer-unreachable, not-synced, cut-off, multicast-lost, mdns-blocked, port-taken, undiscoverable, address-conflict, clock-skew, mixed-versions, copied-key, long-silent, one-admin, disk-full, disk-read-only, disk-stalled, folder-problem, unprotected, libreoffice-python] }
               severity: { type: string, examples: [problem, note] }
               machines: { type: array, items: { type: string }, description: 'The other machines concerned, such as `Grace on host-2`; empty for this machine' }
               cause: { type: string }
@@ -1746,7 +1750,7 @@ components:
             - `hearsNobody`: Neither a colleague nor the router of a known network responds.
         lastContact: { $ref: '#/components/schemas/Time', description: The time of the last contact with a colleague; absent if there has never been contact }
         discovery: { type: string }
-        stateDigest: { type: string }
+        stateDigest: { type: string, description: It does not cover the history }
         pending: { type: array, items: { type: string }, description: The articles for which this member is waiting for acknowledgements }
         lamport: { type: integer }
         version: { type: string }

@@ -81,7 +81,7 @@ function write(name, value) {
 }
 
 /**
- * The rule of GuardACMS.md.
+ * The server's check of the manual's integrator/README.md.
  * @type {(stored: any, save: any) => boolean}
  */
 function mayStore(stored, { revision, form, sequence }) {

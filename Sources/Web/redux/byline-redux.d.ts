@@ -259,9 +259,14 @@ export const matchers: {
  * Dispatching it gives a promise of the action, or of `byline/emitFailed`. After 30 s, or when the client stops, that
  * gives `byline/emitDelayed` instead, and the action stays queued.
  *
- * Byline never edits an action. Without `share`, it is sent whole, or it fails if it has a plain credential, such as a
- * string under `token`: ReduxApps.md has the rule. A `Map` or a `Set` arrives as `{}`. Each gives one warning in the
- * console.
+ * Byline never edits an action. Without `share`, it is sent whole, or it fails if it has a plain credential. A `Map` or
+ * a `Set` arrives as `{}`. Each gives one warning in the console. A plain credential is:
+ * - a string whose key ends in token, secret, password, passwd, password hash, credential, authorization, cookie, jwt,
+ *   or API, private, secret or access key. A key with a hyphen counts only if it is like `X-Api-Key` or `access-token`;
+ * - a string that is a JWT, or `Bearer` and a token;
+ * - an object with `method` and `headers`, such as the request in an HTTP client's error.
+ *
+ * **Any other secret is sent:** under another key or a plural, in an array or object under such a key, or inside a URL.
  *
  * `share` returns the payload that every store gets, including this one; for a flat action, its fields. That is sent
  * unchecked. Of the rest of the action, only the type stays, and `error` as true. For a thunk, `share` is called with
@@ -281,6 +286,9 @@ export function emitAction<Creator extends (...values: any[]) => any>(
  * - An action for which the reducer throws is skipped, with one warning in the console, and tried at each replay.
  * - During a burst of late actions, `present` waits for its end, which is 0.1 s after the last one.
  * - It applies an optimistic action only when the daemon has confirmed it.
+ * - The order is by Lamport stamps, not by time. An action that was emitted offline can precede an earlier one.
+ * - With Redux Toolkit, list the slice in `ignoredPaths` of `immutableCheck` and `serializableCheck`, or a page in
+ *   development takes many seconds to load.
  */
 export function converge<State>(reducer: Reducer<State>): Reducer<{
   present: State;
@@ -430,6 +438,23 @@ export type SaveCallback = (permit: SavePermit) => Revision | void | Promise<Rev
 /**
  * An app's own actions that take and release locks. In those that Byline dispatches, `meta.byline.by` is the verified
  * holder, and `meta.byline.article` the article's id.
+ *
+ * Starts are counted, so dispatch one stop for each. Do not persist state that is built from these actions.
+ * @example
+ * const byline = createByline({
+ *   ...await signIn(),
+ *   locking: {
+ *     start: "START_EDITING_ARTICLE", stop: "STOP_EDITING_ARTICLE", refused: "ARTICLE_LOCKED",
+ *     article: ({ payload }) => payload.article,
+ *     share: ({ payload: { article, user } }) => ({ article, user: { id: user.id, name: user.name } }),
+ *   },
+ *   optimistic: true,
+ * });
+ * // rootReducer is already combined, so it must not see Byline's slice.
+ * const reducer = ({ byline: slice, ...own } = { byline: undefined }, action) =>
+ *   ({ ...rootReducer(own, action), byline: byline.reducer(slice, action) });
+ * const store = createStore(reducer, applyMiddleware(byline.middleware, thunk));
+ * byline.start();
  */
 export interface Locking {
   /** Every store gets it when a lock begins, and for each lock when the store joins or `restart` is called. */
@@ -477,8 +502,10 @@ export interface Options {
    */
   onYield?: (request: { article: string; to: Holder; seconds: number; text: string }) => unknown;
   /**
-   * Says that every route of the server has the rule of GuardACMS.md. A text whose revision the app has named is then
-   * blocked only if it is known to be outdated, and the editor may choose to save while Byline cannot be reached.
+   * Says that every route of the server has the check of integrator/README.md. A text whose revision the app has named
+   * is then blocked only if it is known to be outdated, and the editor may choose to save while Byline cannot be
+   * reached. If she loses the article and gets it back, `<byline-lock>` also offers to keep her text, unless Byline
+   * knows of a newer save. That text keeps its old revision, so the server refuses it if the colleague did save.
    */
   serverChecksBase?: boolean;
   /**
@@ -503,6 +530,7 @@ export interface Byline<Root = any> {
     statusOf(state: Root, article: string | number): ArticleStatus;
     /** Null while the locks are current. It returns the same object until the outage changes. */
     outageOf(state: Root): Outage | null;
+    /** It is false while the page is not connected, so build a list from `statusOf` instead. */
     isLocked(state: Root, article: string): boolean;
     /** It also names a colleague whose machine is off. To show who is editing, use `statusOf`. */
     holderOf(state: Root, article: string): Holder | undefined;
@@ -636,11 +664,15 @@ export interface BylineClient<Root = any> extends Byline<Root> {
   /**
    * At once and without asking the daemon; null unless this tab may save. Without `serverChecksBase`, it
    * outdates the text in other tabs. It is also null right after a long `confirm()`, where `save` works.
+   *
+   * A text gets no permit until it is loaded again, if a colleague is known to have held the article since, or another
+   * form has reported a later revision. Without `serverChecksBase` or a `revision`, it is also blocked if a newer save
+   * is merely possible: its claim came late, or another tab has got a permit. So call this only to save.
    */
   permit(article: string | number): Permit | null;
   /** Reports a save that was made with `permit`. */
   saved(article: string | number, revision: Revision): ExplainedAnswer;
-  /** Defines `<byline-lock>` and `<byline-holder>` for this page. */
+  /** Defines `<byline-lock>` and `<byline-holder>` for this page. Call it before `start`. */
   defineElements(): void;
 }
 export function createByline(options?: Options): BylineClient;
@@ -660,11 +692,35 @@ export function setUpByline(options?: SetUpOptions): Promise<SetUpClient>;
  * `<byline-lock>` claims its article independently of the app's own starts and stops, and also locks same-origin frames.
  * Its bar floats above the page if it has urgent news, or if it explains a locked form and would be out of sight. Style
  * it with `::part(bar)`, `::part(message)` and `::part(button)`. Both elements follow `<html lang>`.
+ *
+ * It sets the attribute `state`, and the form can be submitted only in the first of these:
+ * - `editing`: the bar is hidden, shows a colleague's request, or warns that the editor works without a lock.
+ * - `locked`, `lost`: it names the holder, and has a button for each `Offer`.
+ * - `outdated`: it offers to load the current text, and asks first if the form may have unsaved changes.
+ * - `waiting`, `offline`: it says what is happening, or why Byline cannot be reached. She can keep typing during an
+ *   outage. If she turns out not to have the article, the form becomes read-only, so that she can copy her text.
+ *
+ * While the form is locked, and while `load` runs:
+ * - Text fields and editable regions are read-only, also in open shadow roots. If a widget reads `readonly` only when
+ *   it starts, start it before you define the elements, or once the `state` is `editing`.
+ * - Buttons, selects, checkboxes, links and drags do nothing. A frame of another origin is `inert`.
+ * - A tab, a `summary`, a button that expands a section, and a link to a section of the page work.
+ * - A dialog closes with Escape, or with a button that has `data-dismiss="modal"` or `data-bs-dismiss="modal"`. That
+ *   button's own handlers run too, so do not let it change anything.
+ * - An open menu outside the element can still set its field, and events that a script dispatches pass.
+ *
+ * A change counts as unsaved until a submission, `save`, `saved` or `setUnsaved(article, false)`. Some changes fire no
+ * input event, so the element also notes the form's content at each key, click or drop in the page, and compares it
+ * 300 ms after the release. If one element is inside another, a change counts only for the inner one.
+ *
+ * Moving the element in one step, as `append` does, keeps its base and its `form`.
  */
 export interface LockElement extends HTMLElement {
   /**
    * Puts the article's current text into the form, and returns its revision. `signal` aborts when the element
    * no longer shows the article, or needs a later text. Without it, the element offers to reload the page.
+   * Unless the form may have unsaved changes, it is also called after each claim. The field that has `autofocus` then
+   * gets the focus.
    */
   load?(article: string, signal: AbortSignal): Revision | void | Promise<Revision | void>;
 }

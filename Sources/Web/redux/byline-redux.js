@@ -1,4 +1,4 @@
-// Byline for Redux apps. GuardACMS.md and ReduxApps.md are the manual, and byline-redux.d.ts has the types.
+// Byline for Redux apps. The manual begins at integrator/README.md, and byline-redux.d.ts has the types.
 //
 // The daemon serves this file and those in src as one module. JoinedModule.swift joins them, and states
 // the rules that they must follow. Keep each export below on one line.

@@ -1,4 +1,4 @@
-// Hooks for React 18 and later. ReduxApps.md is the manual, and react.d.ts has the types.
+// Hooks for React 18 and later. integrator/README.md is the manual, and react.d.ts has the types.
 
 // @ts-expect-error React is the app's, and so are its types.
 import { useEffect, useMemo, useSyncExternalStore } from "react";

@@ -7,7 +7,7 @@ import Transport
 @testable import Doctor
 
 @Suite struct ReportTests {
-    @Test func `each finding code has an entry in the manual and a lab test`()
+    @Test func `each finding code is in the API's description and has a lab test`()
         throws
     {
         let root = URL(fileURLWithPath: #filePath).appendingPathComponent("../../../..")
@@ -15,12 +15,13 @@ import Transport
         func text(_ path: String) throws -> String {
             try String(contentsOf: root.appendingPathComponent(path), encoding: .utf8)
         }
-        let entries = try text("Sources/Documentation/reference/Doctor.md").split(separator: "\n")
-            .filter { $0.hasPrefix("### ") }.map { String($0.dropFirst(4)) }
+        let description = try text("Sources/Daemon/LocalAPI/openapi.yaml")
+        let entries = description.matches(of: /stable name, examples: \[(.*?)\]/)
+            .flatMap { String($0.1).components(separatedBy: ", ") }
         #expect(entries.sorted() == Code.allCases.map(\.rawValue).sorted())
-        let directory = "Tests/System/LabTests/Doctor"
+        let directory = "Tests/System/Doctor"
         let tests = try FileManager.default.contentsOfDirectory(atPath: "\(root.path)/\(directory)")
-            .map { try text("\(directory)/\($0)") }.joined()
+            .filter { $0.hasSuffix(".py") }.map { try text("\(directory)/\($0)") }.joined()
         for code in Code.allCases.map(\.rawValue) {
             #expect(tests.contains("\"\(code)\"") || tests.contains("\"(\(code))\""), "\(code)")
         }

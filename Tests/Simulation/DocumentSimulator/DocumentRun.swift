@@ -3,16 +3,39 @@ internal import Simulator
 
 /// The properties that the simulator of documents checks. See Architecture.md, Documents.
 package enum DocumentInvariant: String, CaseIterable, Sendable {
+    /// Byline never makes a document change, vanish or fail to save, except by a hand-over's save,
+    /// in an accepted merge or under a lost lock.
     case harmless = "D1"
+    /// "Saved" is reported only if the file holds the program's text.
     case savedIsTrue = "D2"
+    /// At rest, the current file descends from every text that an editor has saved. Otherwise she
+    /// has been notified, and her text is kept.
     case noTextIsLost = "D3"
+    /// Every alert has a cause, and names no innocent person.
     case noFalseAlarm = "D4"
+    /// At rest, every changed buffer is locked or warned of. No lock outlives its document, except
+    /// claims by hand, leases and unsaved orphans.
     case noGhostLock = "D5"
+    /// Once the daemons know each other's claims, two writers are never both told to go ahead, and
+    /// a stale one is warned.
     case oneWriter = "D6"
+    /// Unsaved text that a program has reported is kept when it dies, quits or loses the lock.
     case unsavedIsKept = "D7"
+    /// A text leaves a conflict only if it, or one that was made from it, was merged, discarded or
+    /// deleted.
     case conflictStays = "D8"
+    /// A merge that is offered uses the text of the true last common save.
     case trueBase = "D9"
+    /// At rest, a save without a marker, of a document that is free or claimed by hand, is kept,
+    /// and so is the text that it replaced, if the watcher had read that. Its overwrite was
+    /// reported, unless a limit of FolderWatcher.md applies. For example, Ada's text reaches
+    /// Grace's machine, nothing there opens it, and Grace saves her old window. Both have been
+    /// told, and both texts are kept.
     case freeSaveIsKept = "D10"
+    /// Such a save takes no lock, and notifies nobody if its program had loaded the replaced text.
+    /// A save that undoes that text's changes may still raise an alert in three cases: the program
+    /// loaded the text within three seconds of its arrival, it loaded it within two seconds of the
+    /// save, or the article has an open conflict.
     case freeSaveIsQuiet = "D11"
 
     /// A seed that has found this invariant's planted bug. The search begins there.

@@ -66,6 +66,20 @@ import Testing
         play(options)
     }
 
+    /// An editor records the CMS's newest revision as her own while its author is away. When that
+    /// author's earlier save arrives, she gets a false notice of a fork, and `check` refuses the
+    /// newest text.
+    @Test func `recording an absent colleague's revision blocks no save`() {
+        var options = Options(seed: 712_700_676, policy: .advisory, faults: .all)
+        options.isWorkingWeek = true
+        let violation = Run.play(options).violation
+        withKnownIssue {
+            #expect(violation?.what == nil)
+        } matching: { _ in
+            violation?.invariant == .usefulness
+        }
+    }
+
     private func play(_ options: Options) {
         let outcome = Run.play(options)
         let kind = "\(options.policy), faults \(options.faults.rawValue)"

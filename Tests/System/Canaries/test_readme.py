@@ -64,7 +64,7 @@ def expect(printed, lines):
 
 
 def test_the_script_releases_its_article_after_a_failed_save_or_check_too(loopback):
-    script = (ROOT / "Sources/Documentation/integrator/README.md").read_text().split("```sh\n")[1]
+    script = (ROOT / "Sources/Documentation/integrator/API.md").read_text().split("```sh\n")[1]
     (ada,) = loopback.newsroom("Ada")
     (save := ada.folder / "save").touch(0o755)
     # In the last round, revision 41 is outdated.

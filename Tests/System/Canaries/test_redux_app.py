@@ -1,4 +1,4 @@
-"""The list and the form that open ReduxApps.md, as they are written, with the example CMS's server."""
+"""The list and the form of integrator/README.md, as they are written, with the example CMS's server."""
 
 import os
 import shutil
@@ -12,7 +12,7 @@ from tools import needs, node_18
 
 PACKAGES = "/usr/share/nodejs"
 PAGE = '<!doctype html><html lang="en"><div id="root"></div><script type="module" src="app.js"></script>'
-MANUAL = ROOT / "Sources/Documentation/integrator/ReduxApps.md"
+MANUAL = ROOT / "Sources/Documentation/integrator/README.md"
 TEXT, DRAFT = "textarea:not([aria-label])", "textarea[aria-label]"
 EDITABLE = f"{TEXT}:not([readonly])"
 

@@ -11,6 +11,17 @@ pytestmark = [pytest.mark.release, needs("promtool")]
 MANUAL = ROOT / "Sources/Documentation/reference/Metrics.md"
 NOBODY = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups", "env", "--chdir=/")
 URL = "http://127.0.0.1:7949/metrics"
+# Dashboards and alerts rely on these names, each after "byline_".
+GAUGES = {
+    "build_info", "uptime_seconds", "warnings", "connectivity", "cut_off", "links", "members",
+    "members_here", "members_cloned", "members_other_version", "voters", "voters_here", "locks",
+    "event_streams", "disk_failing", "journal_waiting_changes",
+}
+COUNTERS = {
+    "sent_bytes_total", "received_bytes_total", "sent_multicast_packets_total",
+    "received_multicast_packets_total", "dropped_total", "unknown_statements_total", "hooks_total",
+    "notifications_total", "loop_stalls_total",
+}
 
 
 def curl(host, *arguments):
@@ -25,7 +36,7 @@ def scrape(host, url=URL):
     return eventually(f"{url} answers", answer, 20)
 
 
-def test_the_metrics_pass_promtool_match_the_manual_keep_their_old_names_and_name_nobody(lab):
+def test_the_metrics_pass_promtool_explain_themselves_keep_their_old_names_and_name_nobody(lab):
     ada, grace = lab.newsroom("Ada", "Grace", policy="quorum")
     assert curl(ada, URL).returncode == 7, "the port is closed by default"
     ada.stop_daemon()
@@ -52,8 +63,10 @@ def test_the_metrics_pass_promtool_match_the_manual_keep_their_old_names_and_nam
     ids = [member["member"][:8] for member in ada.get("presence")]
     for word in ("Ada", "Grace", "host-", "secret", "Daily", "clock.advance", *ids):
         assert word not in text
-    documented = re.findall(r"\| `(byline_\w+)[^`]*` \| (\w+)", MANUAL.read_text())
-    assert sorted(re.findall(r"# TYPE (\w+) (\w+)", text)) == sorted(documented)
+    types = dict(re.findall(r"# TYPE byline_(\w+) (\w+)", text))
+    assert types == dict.fromkeys(GAUGES, "gauge") | dict.fromkeys(COUNTERS, "counter")
+    assert set(re.findall(r"# HELP byline_(\w+) \w", text)) == set(types)
+    assert set(re.findall(r"\bbyline_(\w+)", MANUAL.read_text())) <= set(types)
 
 
 def test_the_metrics_port_serves_only_metrics_and_only_locally_unless_given_an_address(lab):

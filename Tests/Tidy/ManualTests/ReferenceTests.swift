@@ -65,11 +65,6 @@ import Testing
         #expect(options.sorted() == (settings + ["home", "record"]).sorted())
 
         let rows = try page("Settings").filter { $0.hasPrefix("| `") }
-        for name in settings {
-            let variable = "BYLINE_" + name.uppercased().replacing("-", with: "_")
-            let row = rows.first { $0.hasPrefix("| `\(name)` | `--\(name)") }
-            #expect(row?.contains("`\(variable)`") == true, "Settings.md lacks \(name)")
-        }
         for name in ["home", "record"] { #expect(rows.contains { $0.hasPrefix("| `--\(name)") }) }
     }
 

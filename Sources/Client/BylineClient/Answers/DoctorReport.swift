@@ -20,7 +20,7 @@ package struct DoctorReport: Codable, Equatable, Sendable {
 
     /// A cause and its remedy.
     package struct Finding: Codable, Equatable, Sendable {
-        /// The stable code, which has an entry in Doctor.md.
+        /// The stable code. openapi.yaml lists all codes.
         package let code: String
         package let severity: Level
         /// The other machines concerned, such as "Grace on host-2"; empty for this machine.

@@ -8,8 +8,11 @@ struct DoctorCommand: AsyncParsableCommand {
         abstract: "Find out why colleagues are not seen, and how to fix it.",
         discussion: """
             Examines the daemon, the firewall, the network, the clocks, the disk and your folders. \
-            For each fault it prints a code, the cause, and the command or setting that fixes it. \
-            The manual's page reference/Doctor.md has an entry for each code.
+            For each fault it prints a code, the cause, and the command or setting that fixes it.
+
+            One fault can hide others, so run it again after each fix. It tests only this \
+            machine's firewall and routes, so also run it on any machine that a finding names, or \
+            that this one does not see.
 
             It takes less than 10 seconds, changes nothing and needs no root. It works before you \
             join and without a daemon, and contacts only the router and the newsroom's members.

@@ -11,7 +11,8 @@ struct HistoryCommand: AsyncParsableCommand {
             learns of, with the signed entry as evidence, and keeps it for 90 days (`bylined \
             --history-days`). It fetches missed changes from other members when it connects to \
             them. FROM is the time on the holder's clock. LEARNED, shown for a single article, is \
-            when your daemon, or the daemon that reported the change, learned of it.
+            when your daemon, or the daemon that reported the change, learned of it. For a \
+            release, UNTIL is also such a time.
 
             Entries are ordered by FROM, the newest last. If a holder's clock was wrong, her \
             tenure can therefore stand before an earlier one, or after a later one.

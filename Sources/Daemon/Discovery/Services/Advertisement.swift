@@ -1,5 +1,5 @@
 /// What a daemon advertises on the LAN: opaque tags and a port, but no names of people or articles.
-/// See Architecture.md, Transport.
+/// See Protocol.md, Discovery.
 public struct Advertisement: Hashable, Sendable {
     /// The newsroom, as a tag of 1 to 64 visible ASCII characters.
     public let newsroomTag: String

@@ -1,7 +1,7 @@
 internal import BylineClient
 internal import Languages
 
-/// The stable codes of findings. Each has an entry in Doctor.md, and none may ever be renamed.
+/// The stable codes of findings. openapi.yaml lists them, and none may ever be renamed.
 enum Code: String, CaseIterable {
     case notJoined = "not-joined"
     case otherNewsroom = "other-newsroom"

@@ -5,7 +5,7 @@ internal import Logging
 
 /// A daemon option that can also be set by an environment variable or in the settings file.
 ///
-/// To add one, declare it on the `Bylined` command, and list it in this file and in Settings.md.
+/// To add one, declare it on the `Bylined` command, and list it in this file.
 struct DaemonOption {
     enum Kind { case single, repeatable, flag }
 

@@ -3,7 +3,7 @@ internal import Replication
 
 /// A slow, simple implementation of the lock rules, written independently of the production code.
 /// It sorts whole lists instead of tracking minima, and counts acks one by one.
-/// See Architecture.md, Lock rules.
+/// See Protocol.md, Locks.
 struct Oracle {
     let policy: LockPolicy
     let members: [MemberID]

@@ -2,8 +2,7 @@ internal import Newsroom
 internal import Replication
 
 /// Checks that a claim is released on time after its last session disconnects or its lease ends,
-/// and not earlier. The checker counts connections, claims and leases itself. See Architecture.md,
-/// Sessions.
+/// and not earlier. The checker counts connections, claims and leases itself.
 final class Sessions: Checker {
     private struct Owned {
         var sessions: Set<SessionID>

@@ -26,6 +26,8 @@ struct Step: Hashable {
     }
 
     enum Machine: String {
+        /// `wake n0 late=8000` brings the network 8,000 ms after the wake, and with `moved` also a
+        /// new address. `start` takes `late=` too. `dock` adds a second network card or removes it.
         case start, stop, crash, unplug, sleep, wake, clock, backup, rollback, clone, dock
         case corrupt, forge, garbage
     }

@@ -1,4 +1,4 @@
-// The elements in React, with the declaration of ReduxApps.md.
+// The elements in React, with the declaration of GuardACMS.md.
 
 import type { LockElement } from "byline-redux";
 

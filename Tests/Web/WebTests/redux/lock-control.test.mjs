@@ -302,7 +302,7 @@ test("after she gives the article away, an unread loss of an earlier claim is no
 
 test("the manual's autosave reports its revision only to the element that sent it", () =>
   withTabs({ rule: mayStore }, async ({ cms, ada }) => {
-    const manual = readFileSync(new URL("../../../../Sources/Documentation/integrator/ReduxApps.md", import.meta.url), "utf8");
+    const manual = readFileSync(new URL("../../../../Sources/Documentation/integrator/GuardACMS.md", import.meta.url), "utf8");
     const example = manual.match(/^```js\n([^`]*byline\.permit\([^`]*)```/m)[1];
     const autosave = new Function("byline", "document", "fetch", `const editor = {}; return (async () => { ${example} })()`);
     const page = await open(ada);

@@ -1,7 +1,7 @@
 package import Replication
 
 /// Establishes claims under the `advisory` policy. Once a majority has acknowledged a claim, the
-/// claimant signs it again, marked as established. See Architecture.md, Advisory policy.
+/// claimant signs it again, marked as established. See Protocol.md, Advisory policy.
 ///
 /// A member batches its acks for `NewsroomLimits.ackBatchDelay`. Many claims then cost one
 /// transaction and one packet, and neither delays the propagation of a claim.

@@ -1,7 +1,6 @@
 internal import Replication
 
 /// Tracks what this node may have missed while it was off, asleep or cut off.
-/// See Architecture.md, Connectivity.
 struct ClaimVerification: Hashable, Sendable {
     private(set) var absence = Absence()
     /// The value that was last written to disk.

@@ -2,7 +2,7 @@ public import Replication
 
 /// Why a claim holds its article, and which claims lost to it.
 public struct Decision: Hashable, Sendable {
-    /// The rule that selected the holder. See Architecture.md, Lock rules.
+    /// The rule that selected the holder. See Protocol.md, Locks.
     public enum Rule: String, Hashable, Sendable, CaseIterable {
         /// There was no competing claim.
         case unopposed

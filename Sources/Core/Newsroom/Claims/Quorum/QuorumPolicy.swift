@@ -10,7 +10,7 @@ public enum AckDecision: Hashable, Sendable {
 
 /// The `quorum` policy: a claim counts only with the acks of a majority, and acks are promises. In
 /// the terms of Lamport's "Paxos Made Simple" (2001), a term is a ballot, the promise is the
-/// acceptor's, and superseding a claim replaces proposing its value again. See Architecture.md,
+/// acceptor's, and superseding a claim replaces proposing its value again. See Protocol.md,
 /// Quorum policy.
 ///
 /// Any two majorities share a member, and a member acknowledges one claim per term, so at most one

@@ -2,7 +2,8 @@ internal import Replication
 
 /// The latest saves of every article. They belong to the newsroom, so they remain when the claim
 /// that reported them is replaced or expires, or its member is removed.
-/// See Architecture.md, Revisions.
+///
+/// It follows saves, and not hashes, because undoing an edit repeats a hash.
 struct RevisionLedger: Hashable, Sendable {
     /// Each article's saves, sorted by position.
     private(set) var saves: [ArticleID: [Save]] = [:]

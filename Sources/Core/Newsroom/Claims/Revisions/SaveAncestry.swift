@@ -3,7 +3,7 @@ internal import Replication
 /// The known saves of one article, and which of them was made from which.
 ///
 /// A claim carries only its last save, so a node often lacks some of a colleague's saves. It knows
-/// all recent saves of its own member. See Architecture.md, Revisions.
+/// all recent saves of its own member. See Protocol.md, Revisions.
 struct SaveAncestry {
     /// Sorted by position.
     let saves: [Save]

@@ -1,8 +1,7 @@
 internal import Replication
 
 /// Keeps the claims of exclusive sessions apart from the other programs on this machine. These
-/// rules are local: other members see one claim per member and article, as always. See
-/// Architecture.md, Sessions.
+/// rules are local: other members see one claim per member and article, as always.
 extension LockLayer {
     /// Returns the reply to a command that would affect or share an exclusive session's claim or
     /// place in line; nil if it may proceed. A person's take-over first ends the other claim.

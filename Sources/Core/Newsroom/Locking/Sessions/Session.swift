@@ -2,7 +2,6 @@ internal import Replication
 
 /// A program running on this machine, such as a browser tab or `byline edit`. Its claims are
 /// released `NewsroomLimits.sessionGrace` after its last connection closes.
-/// See Architecture.md, Sessions.
 public struct Session: Hashable, Sendable {
     public internal(set) var connections = 0
     /// When the last connection closed, or this run started without one; nil while connected.

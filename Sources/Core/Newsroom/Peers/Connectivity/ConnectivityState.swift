@@ -1,4 +1,4 @@
-/// Whether this node can know who holds an article. See Architecture.md, Connectivity.
+/// Whether this node can know who holds an article. See WorkingAlone.md.
 public enum ConnectivityState: Hashable, Sendable {
     /// A peer, or a majority under the policy `quorum`, has recently shown that it hears this node,
     /// and the node has synced since.

@@ -11,7 +11,7 @@ enum CompanionRole: Hashable, Sendable {
     case cutOff(CutOffReason)
 }
 
-/// Her own machines are not the office. See Architecture.md, Connectivity.
+/// Her own machines are not the office.
 ///
 /// A *companion* is a daemon at this machine's own address, the editor's linked machine on the same
 /// LAN, or a guest of either. It stays audible when the way to the colleagues fails. For example,

@@ -1,5 +1,7 @@
 /// The local owners of one of this member's claims. The claim is released when no owner remains.
-/// See Architecture.md, Sessions.
+///
+/// A lock from the board's *Take over*, *Take back*, *Ask* or *Wait* lasts until the editor
+/// releases it. If a page claims it, it ends with that page, unless it is a folder's file.
 public struct ClaimOwners: Hashable, Sendable, Codable {
     /// Whether the editor claimed outside a session, so that the claim lasts until it is released
     /// explicitly.

@@ -30,8 +30,9 @@ def pytest_configure(config):
     os.environ["LAB_NAME"] = os.environ.get("LAB_NAME", f"t{os.getpid()}") + worker
     os.environ["BYLINE_BIN"] = harness.PROGRAMS
     os.environ["PYTHONDONTWRITEBYTECODE"] = "1"
-    # As after Ctrl-C, the fixtures then clean up.
-    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    # As after Ctrl-C, the fixtures then clean up. On a busy machine, a worker may not get the main thread.
+    with contextlib.suppress(ValueError):
+        signal.signal(signal.SIGTERM, signal.default_int_handler)
 
 
 @pytest.hookimpl(tryfirst=True)

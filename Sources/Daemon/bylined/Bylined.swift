@@ -46,7 +46,10 @@ struct Bylined: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Record every action to a new file, for `bylined replay`.", valueName: "file"))
+            """
+            Record every action to a new file, for `bylined replay`. Keep the file private: it has \
+            every member's titles, notes, messages and payloads.
+            """, valueName: "file"))
     var record: String?
 
     @Option(

@@ -7,8 +7,8 @@ internal import Synchronization
 internal import Wire
 
 /// The file of a recorded run: one line of JSON for each action and each use of the member's
-/// private key. It contains articles, names and signed bytes, but no secrets: neither the member's
-/// key nor the newsroom key is written.
+/// private key. It contains every member's titles, notes, messages, payloads and contexts, some as
+/// arrays of bytes. Neither the member's key nor the newsroom key is written.
 final class ActionLog: Sendable {
     /// Nil after a write has failed, because a run with a gap cannot be replayed.
     private let file: Mutex<FileHandle?>

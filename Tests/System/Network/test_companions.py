@@ -1,19 +1,27 @@
 """An editor who hears only her own machines is cut off while colleagues may work out of her reach."""
 
-import sys
-from pathlib import Path
-
 import kit
-from harness import PROGRAMS, steadily
-from kit import eventually, lab
+import pytest
+from harness import steadily
+from kit import eventually
+from tools import needs_wireguard
 
 
-def may_save(machine, article):
-    return machine.run("check", article).returncode == 0
+@pytest.fixture
+def hosts(lab, monkeypatch):
+    """Returns a function that builds so many hosts behind a router."""
+    def build(count):
+        for host in lab.up(count):
+            host.daemon_seconds = None
+        lab("router", "answering")
+        return lab.hosts
+
+    monkeypatch.setattr(kit, "patience_seconds", 25)
+    return build
 
 
 def is_cut_off(machine, article):
-    return machine.run("check", article).returncode == 6 and machine.byline("status")["cutOff"]
+    return machine.check(article) == 6 and machine.byline("status")["cutOff"]
 
 
 def join(machine, admin, *options):
@@ -23,12 +31,12 @@ def join(machine, admin, *options):
 
 def hold(machine, article):
     machine.byline("claim", article)
-    eventually("she may save", lambda: may_save(machine, article))
+    eventually("she may save", lambda: machine.check(article) == 0)
 
 
-def second_user(ada, cy, dee):
+def test_a_second_user_on_her_machine_does_not_hide_a_pulled_cable(lab, hosts):
     """Bo is logged in on Ada's machine, whose cable is pulled."""
-    lab("router", "answering")
+    ada, cy, dee = hosts(3)
     kit.newsroom(ada, cy, dee)
     bo = ada.folder / "bo"
     code = ada.byline("invite")["code"]
@@ -40,16 +48,16 @@ def second_user(ada, cy, dee):
     lab("cable", 1, "down")
     eventually("Ada is cut off", lambda: is_cut_off(ada, "budget"))
     eventually("Cy gets the article", lambda: cy.run("claim", "budget").returncode == 0)
-    steadily("Ada may not save", lambda: not may_save(ada, "budget"), 5)
+    steadily("Ada may not save", lambda: ada.check("budget") != 0, 5)
 
     lab("cable", 1, "up")
-    eventually("Ada learns of Cy's lock", lambda: ada.run("check", "budget").returncode == 3)
+    eventually("Ada learns of Cy's lock", lambda: ada.check("budget") == 3)
     hold(ada, "ferry")
 
 
-def laptop(cy, dee, ada, her_laptop):
-    """Ada works beside her linked laptop, and the way to the office fails."""
-    lab("router", "answering")
+@needs_wireguard
+def test_beside_her_linked_laptop_she_is_cut_off_while_the_way_to_the_office_is_down(lab, hosts):
+    cy, dee, ada, her_laptop = hosts(4)
     lab("site", "3,4")
     kit.newsroom(cy, dee)
     for machine, device in ((ada, "desk"), (her_laptop, "laptop")):
@@ -65,16 +73,16 @@ def laptop(cy, dee, ada, her_laptop):
     lab("tunnel", "down")
     eventually("Ada is cut off", lambda: is_cut_off(ada, "budget"))
     eventually("Cy gets the article", lambda: cy.run("claim", "budget").returncode == 0)
-    steadily("Ada may not save", lambda: not may_save(ada, "budget"), 5)
+    steadily("Ada may not save", lambda: ada.check("budget") != 0, 5)
 
     lab("tunnel", "up")
-    eventually("Ada learns of Cy's lock", lambda: ada.run("check", "budget").returncode == 3, 60)
+    eventually("Ada learns of Cy's lock", lambda: ada.check("budget") == 3, 60)
     hold(ada, "ferry")
 
 
-def hub(ada, server, ken, _):
-    """Ken is first in at the second site, and its hub is unreachable."""
-    lab("router", "answering")
+@needs_wireguard
+def test_the_first_editor_at_a_second_site_is_cut_off_while_its_hub_is_unreachable(lab, hosts):
+    ada, server, ken, _ = hosts(4)
     lab("site", "3")
     kit.newsroom(ada)
     join(server, ada, "--name", "Hub", "--agent")
@@ -95,13 +103,4 @@ def hub(ada, server, ken, _):
     assert "the hub Hub does not answer" in ken.output("status", "--json")
 
     lab("tunnel", "up")
-    eventually("Ken may save", lambda: may_save(ken, "budget"), 60)
-
-
-# Unlike the harness's machines, these run `byline join` on their hosts.
-name, *homes = sys.argv[1:]
-machines = [kit.Machine(f"E{host}", Path(PROGRAMS), Path(home), host) for host, home in enumerate(homes, 1)]
-try:
-    {one.__name__: one for one in (second_user, laptop, hub)}[name](*machines)
-finally:
-    kit.end_children()
+    eventually("Ken may save", lambda: ken.check("budget") == 0, 60)

@@ -15,14 +15,13 @@ def learn_office(ada):
     ada.stop_daemon()
     lab("router", "answering")
     ada.start_daemon()
-    log = ada.home.parent / "bylined.log"
-    eventually("she knows the office's network", lambda: "a colleague is on this network" in log.read_text())
+    eventually("she knows the network", lambda: "a colleague is on this network" in ada.log.read_text())
     ada.byline("claim", "leader")
     eventually("she may save", lambda: may_save(ada))
 
 
 def may_save(machine):
-    return machine.run("check", "leader").returncode == 0
+    return machine.check("leader") == 0
 
 
 def is_protected(machine):
@@ -32,13 +31,13 @@ def is_protected(machine):
     return protection["state"] == "protected"
 
 
-def docking(ada, grace):
+def test_docking_raises_no_alarm(ada, grace):
     learn_office(ada)
     grace.stop_daemon()
     lab("cable", grace.number, "down")
     eventually("she is alone", lambda: ada.byline("status")["connectivity"] == "alone")
     for commands in (DOCK, "ip link delete dock0"):
-        lab("exec", ada.number, "sh", "-ec", commands)
+        ada.shell(commands)
         steadily(f"she may save after {commands}", lambda: is_protected(ada) and may_save(ada), 8)
 
     # The loss of the office's card still counts.
@@ -56,13 +55,9 @@ def start_before_network(ada, connectivity):
     assert ada.byline("status")["connectivity"] == connectivity
 
 
-def late_network(ada, grace):
+def test_a_late_network_raises_no_alarm(ada, grace):
     learn_office(ada)
     start_before_network(ada, "connected")
     grace.stop_daemon()
     lab("cable", grace.number, "down")
     start_before_network(ada, "alone")
-
-
-if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (docking, late_network)})

@@ -6,7 +6,8 @@ import subprocess
 import pytest
 from kit import LAB
 
-needs = pytest.mark.needs
+# Otherwise pytest would take a single function for the test to mark.
+needs = pytest.mark.needs.with_args
 EDITORS = ("soffice", "vim", "nano", "emacs", "tmux", "syncthing")
 needs_editors = needs(*EDITORS)
 needs_desktop = needs(*EDITORS, "Xvfb", "openbox", "xdotool", "xterm", "nautilus")

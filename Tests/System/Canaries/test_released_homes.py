@@ -7,18 +7,8 @@ import tarfile
 import time
 
 import pytest
-from kit import ROOT, meet
-
-
-def one_release_of_each_format():
-    def migrations(release):
-        return tuple(path.read_text() for path in release.glob("migrations.json"))
-
-    releases = sorted(
-        (path for path in (ROOT / "Tests/Releases").iterdir()
-         if path.is_dir() and path.name != "ReleaseTests"),
-        key=lambda path: [part.zfill(4) for part in path.name.split(".")])
-    return {migrations(release): release for release in releases}.values()
+from kit import meet
+from releases import ONE_OF_EACH_FORMAT
 
 
 def restore(archive, name, home):
@@ -55,7 +45,7 @@ def stored(output_of):
     }
 
 
-@pytest.fixture(params=one_release_of_each_format(), ids=lambda release: release.name)
+@pytest.fixture(params=ONE_OF_EACH_FORMAT, ids=lambda release: release.name)
 def archive(request, policy):
     with tarfile.open(request.param / f"{policy}.tar.xz") as opened:
         yield opened

@@ -4,12 +4,16 @@ import base64
 import re
 import subprocess
 
+import pytest
+from accounts import MACHINE, Account, root
 from conflicts import document
+from debian_package import ADD_NETWORK, MARKS, install_without_user_namespaces
 from first_run import ARTICLE, found_in_browser
-from kit import ROOT, children, eventually, start
+from kit import eventually, start
 from page import Page, row
+from tools import needs, needs_desktop
 
-MACHINE = ROOT / "scripts/machine"
+pytestmark = [*MARKS, pytest.mark.alone, pytest.mark.debian13, needs_desktop, needs("chromium")]
 # The desktop's browser is a script that notes its link.
 ACCOUNT = r"""
 mkdir -p Documents/Articles/.stfolder .local/share/applications
@@ -22,26 +26,17 @@ systemctl --user set-environment DISPLAY=:99
 """
 
 
-def run(*words):
-    result = subprocess.run([MACHINE, *words], text=True, capture_output=True, timeout=120)
-    assert result.returncode == 0, result
-    return result.stdout.strip()
-
-
-class Account:
+class Desktop(Account):
     def __init__(self, user, name):
-        self.user, self.page = user, None
-        run("exec", "useradd", "--create-home", "--comment", f"{name},,,", user)
-        run("exec", "loginctl", "enable-linger", user)
-        self.shell(ACCOUNT % base64.b64encode(document("debates")).decode())
-
-    def shell(self, script):
-        return run("login", self.user, f"set -e; {script}")
+        super().__init__(user)
+        self.page = None
+        root(f"useradd --create-home --comment '{name},,,' {user}; loginctl enable-linger {user}")
+        self(ACCOUNT % base64.b64encode(document("debates")).decode())
 
     def choose_in_menu(self):
-        entry = run("exec", "cat", "/usr/share/applications/byline.desktop")
-        self.shell(f": >link; DISPLAY=:99 {re.search('^Exec=(.*)', entry, re.MULTILINE)[1]}")
-        link = eventually("the browser gets a link", lambda: self.shell("cat link"))
+        entry = root("cat /usr/share/applications/byline.desktop")
+        self(f": >link; DISPLAY=:99 {re.search('^Exec=(.*)', entry, re.MULTILINE)[1]}")
+        link = eventually("the browser gets a link", lambda: self("cat link"))
         if self.page:
             self.page.new_tab(link)
         else:
@@ -50,23 +45,17 @@ class Account:
         return self.page
 
     def sees_setup_end(self):
-        eventually("the set-up ends", lambda: "setup.sock" not in self.shell("ls .local/state/byline"))
+        eventually("the set-up ends", lambda: "setup.sock" not in self("ls .local/state/byline"))
 
     def runs_units(self):
-        states = self.shell("systemctl --user is-active bylined byline-folders || true")
-        return states.split() == ["active", "active"]
+        return self.unit_states() == ["active", "active"]
 
 
-def main():
-    run(
-        "exec",
-        "sh",
-        "-ec",
-        """ip link add eth0 type veth peer name eth1
-        ip address add 10.77.0.1/24 dev eth0; ip link set eth0 up; ip link set eth1 up""",
-    )
+def test_after_installation_the_menu_entry_guides_an_editor_to_her_first_article():
+    install_without_user_namespaces()
+    root(ADD_NETWORK)
     start([MACHINE, "exec", "Xvfb", ":99", "-ac"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-    ada, grace = Account("ada", "Ada Quist"), Account("grace", "Grace Okafor")
+    ada, grace = Desktop("ada", "Ada Quist"), Desktop("grace", "Grace Okafor")
     message, _ = found_in_browser(ada)
     page = grace.choose_in_menu()
     page.sees("#welcome [name=name]", "Grace Okafor")
@@ -78,15 +67,7 @@ def main():
     assert ada.runs_units() and grace.runs_units()
 
     # LibreOffice does not end with the daemon, and the menu entry starts what has stopped.
-    grace.shell("systemctl --user stop byline-folders bylined; pgrep --uid grace soffice")
+    grace("systemctl --user stop byline-folders bylined; pgrep --uid grace soffice")
     grace.choose_in_menu().sees("#status", "Connected to Ada Quist")
-    run("exec", "systemctl", "restart", f"user@{grace.shell('id -u')}")
+    root("systemctl restart user@$(id -u grace)")
     eventually("the next login starts both", grace.runs_units)
-
-
-if __name__ == "__main__":
-    try:
-        main()
-    finally:
-        for child in children:
-            child.kill()

@@ -363,14 +363,6 @@ let testTargets: [Target] = [
         ], exclude: ["Regressions"]),
 ]
 
-/// The lab takes hours in a debug build. The test build asks for it.
-let slowTests: [Target] = [
-    tests(
-        "System/LabTests", on: ["TestSupport"],
-        exclude: ["cms", "editors", "firefox.py", "integrations", "node", "redux", "rogue"])
-]
-let wantsSlowTests = Context.environment["BYLINE_SLOW_TESTS"] != nil
-
 let fuzzer: Target = .executableTarget(
     name: "Fuzzer",
     dependencies: withExports(
@@ -406,5 +398,5 @@ let package = Package(
         .package(url: "https://github.com/swiftlang/swift-subprocess", from: "1.0.2"),
     ],
     targets: Array([core, daemon, clients, editing, simulation, support, testTargets].joined())
-        + (wantsSlowTests ? slowTests : []) + (wantsFuzzer ? [fuzzer] : [])
+        + (wantsFuzzer ? [fuzzer] : [])
 )

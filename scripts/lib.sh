@@ -157,11 +157,11 @@ build_wrapped() {
         swiftpm build "${release[@]}" --scratch-path "$1" -debug-info-format none "${@:2}"
 }
 
-# build_tested OPTION...: makes the test build, which has LabTests and optimises what simulations need.
+# build_tested OPTION...: makes the test build, which optimises what simulations need.
 # It checks that each target declares its imports. That includes the libraries' targets, so the plain build
 # omits the check: a library's next release must not break the demo.
 build_tested() {
-    BYLINE_SLOW_TESTS=1 build_wrapped "$root/.build" --explicit-target-dependency-import-check error "$@"
+    build_wrapped "$root/.build" --explicit-target-dependency-import-check error "$@"
 }
 
 # build_plain OPTION...: makes the plain build, which takes the least time: no Swift module is optimised.

@@ -3,7 +3,7 @@ public import Testing
 
 extension Trait where Self == ConditionTrait {
     /// Marks a test that a busy machine can fail, or that waits many seconds for a real timer. It
-    /// runs only if `BYLINE_TIMED_TESTS` is set.
+    /// runs only if `BYLINE_TIMED_TESTS` is set. List its target in `scripts/test.d/tiers.sh`.
     public static var timed: Self {
         .enabled(if: isSet("BYLINE_TIMED_TESTS"), "runs in scripts/test --lab")
     }

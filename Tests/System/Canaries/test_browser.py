@@ -85,6 +85,8 @@ def test_a_limitation_is_shown_with_its_folder_and_leaves_the_status_green(loopb
 
     (limitation,) = eventually("the watcher reports its limitation", limitations)
     page = board_of(loopback, ada)
+    # The folder's rows move what is below them.
+    page.sees(row(STORY))
     page.click("#details summary")
     page.sees("#folders li", str(ada.folder), limitation)
 

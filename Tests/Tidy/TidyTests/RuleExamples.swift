@@ -131,7 +131,7 @@ extension RuleTests {
             bad: ["try await Task.sleep(for: .seconds(1))", "usleep(5)", "sleep(1)"],
             good: ["clock.advance(by: .seconds(1))", "let asleep = true"]),
         Example(
-            .waitsInTests, "Tests/System/LabTests/Eventually.swift", bad: [],
+            .waitsInTests, "Tests/Support/TestSupport/Eventually.swift", bad: [],
             good: ["try await Task.sleep(for: .milliseconds(50))"]),
         Example(
             .machinePaths, "scripts/demo", bad: ["ls /ho" + "me/ada", "cat /ro" + "ot/.profile"],

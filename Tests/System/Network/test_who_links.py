@@ -72,7 +72,8 @@ def test_the_board_shows_the_paths_and_asks_for_them_only_while_they_can_be_seen
         return words in page.inner_text("#link-findings")
 
     ada, _, _ = lab.newsroom("Ada", "Grace", "Linus")
-    page = Page.on(ada)
+    page = Page.on(ada, "about:blank")
+    page.go(ada.output("board", "--print").split()[-1])
     page.seconds = 10
     page.until("the board is live", page.shows_live_board)
     page.click("#details > summary")

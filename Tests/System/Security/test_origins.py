@@ -47,7 +47,8 @@ def serve(lab, script, *ports):
 def visit(host, page, port, seconds):
     """Opens the page in a further window with a new code, and returns its result."""
     code = host.output("board", "--print").split()[-1].split("=")[1]
-    page.new_tab(f"http://127.0.0.1:{port}/#{code}", closes_last=False, newWindow=True)
+    page.new_tab("about:blank", closes_last=False, newWindow=True)
+    page.go(f"http://127.0.0.1:{port}/#{code}")
     return eventually("the page has a result", lambda: "".join(page.texts("#said")), seconds)
 
 

@@ -119,7 +119,8 @@ def alerts(*stations, event=None):
 
 def nobody_is_alarmed(*stations, seconds, event=None, earlier=()):
     def probe():
-        assert alerts(*stations, event=event) == list(earlier)
+        texts = alerts(*stations, event=event)
+        assert texts == list(earlier), texts
         return True
 
     steadily("nobody is alarmed", probe, seconds)

@@ -83,7 +83,7 @@ def test_a_month_later_the_only_admin_is_told_of_a_machine_that_has_stayed_silen
     ada.wrapper = ["faketime", "-m", "--exclude-monotonic", "-f", "+31d"]
     later = doctor(ada)
     assert [one.machines for one in later.findings if one.code == "long-silent"] == [["Grace on host-2"]]
-    assert later.has_one_admin
+    assert "one-admin" in later.all_codes
 
 
 def test_the_doctor_reports_a_key_copied_to_a_second_machine_and_a_members_removal(lab):

@@ -24,7 +24,7 @@ def doctor(host):
         codes=[f"({one.code})" if one.severity == "note" else one.code for one in findings],
         findings=findings,
         checks={one.name: f"{one.result}: {one.detail}" for one in report.checks},
-        has_one_admin=findings != report.findings,
+        all_codes=[one.code for one in report.findings],
     )
 
 

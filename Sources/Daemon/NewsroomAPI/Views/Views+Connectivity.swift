@@ -62,9 +62,7 @@ extension Views {
     var connectivityWarning: DaemonWarning? {
         switch state.peers.connectivity.cutOffReason {
         case nil, .listening, .sleeping, .colleaguesMoved: return nil
-        case .syncing
-        where state.peers.detector.isCaughtUp || state.node.uptime < NewsroomLimits.goneAfter:
-            return nil
+        case .syncing where state.peers.detector.isCaughtUp || state.peers.isListening: return nil
         case let reason?:
             let recovery =
                 reason == .noMajority && state.locking.claims.votersToRecover != nil

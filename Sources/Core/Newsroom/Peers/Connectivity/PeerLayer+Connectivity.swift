@@ -132,7 +132,8 @@ extension PeerLayer {
             lastHeard: monitor.lastHeard, companions: detector.companions, at: moment)
     }
 
-    var isListening: Bool { monitor.isListening(for: roster.goneAfter, at: moment) }
+    /// Whether this node has only just started, woken or got its network.
+    package var isListening: Bool { monitor.isListening(for: roster.goneAfter, at: moment) }
 
     // MARK: Being heard
 

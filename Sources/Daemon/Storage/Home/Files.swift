@@ -68,7 +68,9 @@ enum Files {
         defer { close(descriptor) }
         unlink(name)
         let zeros = [UInt8](repeating: 0, count: Int(StorageLimits.sharedMemoryBytes))
-        let isWritten = (try? FileDescriptor(rawValue: descriptor).writeAll(zeros)) != nil
+        // SQLite writes with this system call too.
+        let file = FileDescriptor(rawValue: descriptor)
+        let isWritten = (try? file.writeAll(toAbsoluteOffset: 0, zeros)) != nil
         return !(isWritten && fsync(descriptor) == 0) && errno == EDQUOT
     }
 

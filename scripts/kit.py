@@ -47,9 +47,10 @@ class NotYet(Failure):
 def eventually(what: str, probe: Callable[[], Value | None], seconds: float | None = None) -> Value:
     """Returns the first true result of the probe."""
     seconds = seconds or patience_seconds
-    end = time.monotonic() + seconds
+    began = time.monotonic()
     while True:
-        is_last, reason = time.monotonic() >= end, ""
+        waited = time.monotonic() - began
+        is_last, reason = waited >= seconds, ""
         try:
             if result := probe():
                 return result
@@ -57,7 +58,8 @@ def eventually(what: str, probe: Callable[[], Value | None], seconds: float | No
             reason = f": {obstacle}"
         if is_last:
             raise Failure(f"not within {seconds} s: {what}{reason}")
-        time.sleep(0.05)
+        # Many probes start programs, and compete with the daemons for the processor.
+        time.sleep(min(max(waited / 10, 0.05), 0.5))
 
 
 def command_seconds() -> int:

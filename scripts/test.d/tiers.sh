@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # scripts/test sets the variables
 # What each tier of scripts/test runs. Tests/System/pytest.ini describes the marks.
 
-isolated=$root/scripts/test.d/isolated
+isolated=$root/scripts/test.d/isolated workers=$((2 * $(nproc)))
 # Each subject's Swift targets that have tests with the trait `.timed`.
 declare -A timed=([Desktop]='LogindTests NotificationsTests' [Folders]=FoldersTests
     [Interfaces]='DaemonTests HooksTests ManualTests' [Network]='DiscoveryTests TransportTests')
@@ -38,7 +38,7 @@ run_simulators() {
 }
 
 run_script_tests() {
-    [[ $tier != long ]] || part 'earlier releases' pytest Tests/System/Installation -m long -n "$(nproc)"
+    [[ $tier != long ]] || part 'earlier releases' pytest Tests/System/Installation -m long -n "$workers"
     part 'ComparisonTests' pytest Tests/Editing/ComparisonTests --ignore Tests/Editing/ComparisonTests/office
     part 'Packaging' pytest Tests/System/Packaging -m 'not package'
     node_part 'BoardTests' node_tests Tests/Web/BoardTests/*.test.mjs
@@ -65,7 +65,7 @@ run_side_by_side() {
 }
 
 run_subject() {
-    part "$1" pytest_if_any "Tests/System/$1" -m "$marks and not alone" -n "$((2 * $(nproc)))"
+    part "$1" pytest_if_any "Tests/System/$1" -m "$marks and not alone" -n "$workers"
     part "$1, alone" pytest_if_any "Tests/System/$1" -m "$marks and alone"
     case $1 in
         Interfaces) BYLINE_MODULES_ARE_BUILT=1 part 'DocC' scripts/docs; part 'demo' with_programs scripts/demo ;;
@@ -93,7 +93,7 @@ run_release_steps() {
     part 'Python 3.10' "$isolated" .build/oldest/bin/python3 -B Tests/System/Packaging/oldest_python.py
     export LD_PRELOAD=$root/.build/oldest/lib/libsqlite3.so.0
     part 'SQLite 3.37: Swift' swift_tests --filter '^(StorageTests|ReleaseTests)[.]'
-    part 'SQLite 3.37: upgrades' pytest Tests/System/Installation/test_upgrades.py -n "$(nproc)"
+    part 'SQLite 3.37: upgrades' pytest Tests/System/Installation/test_upgrades.py -n "$workers"
 }
 
 run_tier() {

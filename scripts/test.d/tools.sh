@@ -19,27 +19,27 @@ packages_of() {
                 ;;
 
             Desktop)
-                packages_of browser windows
+                packages_of windows
                 echo python3-venv neovim elpa-eglot vim-ale bindfs fuse3 procps gnome-text-editor kate \
                     tracker tracker-miner-fs tracker-extract
                 ;;
             Doctor) echo e2fsprogs faketime iptables libreoffice-common wireguard-go wireguard-tools ;;
-            Folders) packages_of browser editors && echo bindfs fuse3 rsync ;;
+            Folders) packages_of editors && echo chromium bindfs fuse3 rsync ;;
             Interfaces) echo python3-venv nodejs node-redux zsh fish zbar-tools vim ;;
-            Members) packages_of browser && echo python3-venv python3-gi xdg-utils ;;
-            Network) packages_of browser && echo wireguard-go wireguard-tools ;;
-            Security) packages_of browser ;;
+            Locks) echo python3-gi ;;
+            Members) echo chromium python3-venv python3-gi xdg-utils ;;
+            Network) echo chromium wireguard-go wireguard-tools ;;
+            Security) echo chromium ;;
             Web)
-                packages_of browser windows
+                packages_of windows
                 echo python3-venv firefox-esr python3-websockets nodejs node-{redux,react,react-dom,ws} \
                     webkit2gtk-driver bindfs fuse3 libjs-{bootstrap5,codemirror} gettext
                 ;;
 
-            browser) echo chromium chromium-driver ;;
             editors) echo libreoffice-{writer,calc} python3-uno vim neovim nano emacs-nox tmux syncthing ;;
             windows)
                 packages_of editors
-                echo xvfb openbox xdotool xterm imagemagick xdg-utils desktop-file-utils librsvg2-common \
+                echo chromium xvfb openbox xdotool xterm imagemagick xdg-utils desktop-file-utils librsvg2-common \
                     nautilus python3-{nautilus,dbus,gi} libreoffice-gtk3 gir1.2-gtk-3.0
                 ;;
         esac

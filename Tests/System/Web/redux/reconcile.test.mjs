@@ -69,8 +69,11 @@ class ModelTab {
   }
 
   /** If a claim's answer was lost, a late claim cannot tell that the term before it was this tab's own. */
-  reloadIfInDoubt(article) {
-    if (!this.editing(article)?.text?.includes("a colleague may have saved")) return;
+  async reloadIfInDoubt(article) {
+    if (this.editing(article)?.status !== "stale") return;
+    // Only the refusal of a save names the doubt.
+    const { text } = await this.byline.save(article, () => assert.fail("a stale text was saved"));
+    assert.match(text, /a colleague may have saved/);
     this.store.dispatch(stopEditingArticle(article));
     this.store.dispatch(startEditingArticle(article, { latest: true }));
   }
@@ -138,7 +141,7 @@ async function checkAtRest(seed, tabs, saved) {
     assert.deepEqual(locks.map(({ article }) => article), wanted);
     for (const tab of tabs) {
       for (const article of tab.articles) {
-        tab.reloadIfInDoubt(article);
+        await tab.reloadIfInDoubt(article);
         const isWanted = wanted.includes(article);
         assert.equal(tab.isMine(article), isWanted, `isMine of ${article}: ${JSON.stringify(tab.editing(article))}`);
         assert.equal(tab.editing(article)?.status, isWanted ? "held" : undefined, article);

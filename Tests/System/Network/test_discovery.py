@@ -7,7 +7,8 @@ from kit import eventually
 
 
 def browse(host):
-    return host.attempt("avahi-browse", "-rtp", "_byline._tcp").stdout
+    # It does not always end by itself.
+    return host.attempt("timeout", 30, "avahi-browse", "-rtp", "_byline._tcp").stdout
 
 
 def test_three_hosts_of_which_two_have_avahi_meet_and_share_a_claim(lab):

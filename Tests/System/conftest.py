@@ -75,15 +75,23 @@ def pytest_runtest_makereport(item):
             opened.photograph(f"{name}-{number}", "BYLINE_FAILURES")
 
 
+def kill_those_that_name(scratch):
+    """Returns the processes that it has found. Chromium's helpers overwrite their environment."""
+    found = []
+    for process in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):
+            if any(bytes(scratch) in (process / file).read_bytes() for file in ("environ", "cmdline")):
+                os.kill(int(process.name), signal.SIGKILL)
+                found.append(process)
+    return found
+
+
 def end_processes(scratch):
-    """Those that have detached themselves still name the test's directory in their environment."""
+    """Also ends those that have detached themselves, before they can write into the directory again."""
     while kit.children:
         with contextlib.suppress(BrokenPipeError), kit.children.pop() as child:
             child.kill()
-    for process in Path("/proc").glob("[0-9]*"):
-        with contextlib.suppress(OSError):
-            if bytes(scratch) in (process / "environ").read_bytes():
-                os.kill(int(process.name), signal.SIGKILL)
+    kit.eventually("the test's processes end", lambda: not kill_those_that_name(scratch), 300)
 
 
 @pytest.fixture

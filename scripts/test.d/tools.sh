@@ -28,7 +28,7 @@ packages_of() {
             Interfaces) echo python3-venv nodejs node-redux zsh fish zbar-tools vim ;;
             Locks) echo python3-gi ;;
             Members) echo chromium python3-venv python3-gi xdg-utils ;;
-            Network) echo chromium wireguard-go wireguard-tools ;;
+            Network) echo chromium python3-venv wireguard-go wireguard-tools ;;
             Security) echo chromium ;;
             Web)
                 packages_of windows
@@ -90,7 +90,7 @@ are_installed() { [[ $(last_line_of "$1") == installed ]]; }
 # install_tier_tools TIER [SUBJECT...]
 install_tier_tools() {
     install_tools 'Debian tools' need_packages_of "$@"
-    if is_among Desktop "$@" || is_among Interfaces "$@" || is_among Members "$@" || is_among Web "$@"; then
+    if [[ $* =~ Desktop|Interfaces|Members|Network|Web ]]; then
         install_tools 'Python tools' \
             need_python_packages .build/python schemathesis==4.32.5 axe-core-python==0.1.0 mcp==2.4.1
     fi

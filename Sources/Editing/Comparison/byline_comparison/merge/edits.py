@@ -15,8 +15,8 @@ from byline_comparison.languages import t, tn
 # A unit that keeps less than this share of its words was replaced, and not revised.
 MIN_SIMILARITY = 0.5
 # A changed range that exceeds both limits is not searched for revised units.
-# 200 changed units never do. With one word in common, about 1,400 rows of plain text do, and so
-# do 1,000 rows of an ODT table.
+# A range of 200 units is always searched. If all rows share one word, the limits are reached at about
+# 1,400 rows of plain text, or 1,000 rows of an ODT table.
 MAX_PAIRS = 40_000
 # A step is one word that an old and a new unit share.
 MAX_STEPS = 2_000_000

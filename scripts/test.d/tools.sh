@@ -32,7 +32,7 @@ packages_of() {
             Security) echo chromium ;;
             Web)
                 packages_of windows
-                echo python3-venv firefox-esr python3-websockets nodejs node-{redux,react,react-dom,ws} \
+                echo python3-venv firefox-esr python3-websockets nodejs node-{redux,react,react-dom} \
                     webkit2gtk-driver bindfs fuse3 libjs-{bootstrap5,codemirror} gettext
                 ;;
 

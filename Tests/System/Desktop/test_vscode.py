@@ -1,6 +1,5 @@
 """VS Code with the packaged extension: code-server in each host, and its window in a headless Chromium."""
 
-import base64
 import contextlib
 import json
 import os
@@ -71,8 +70,7 @@ class Window(Page):
     def photograph(self, name, variable="BYLINE_PICTURES"):
         if directory := os.environ.get(variable):
             os.makedirs(directory, exist_ok=True)
-            picture = base64.b64decode(self.call("Page.captureScreenshot")["data"])
-            pathlib.Path(directory, f"vscode-{name}-{self.machine.number}.png").write_bytes(picture)
+            pathlib.Path(directory, f"vscode-{name}-{self.machine.number}.png").write_bytes(self.picture())
 
     def shortcut(self, letter, modifiers=CONTROL):
         key = {"key": letter, "code": f"Key{letter.upper()}", "windowsVirtualKeyCode": ord(letter.upper())}

@@ -3,76 +3,31 @@
 With BYLINE_BIN, the clone installs those programs instead of building its own.
 """
 
-import json
 import os
-import pathlib
 import shutil
-import socket
 import subprocess
+import sys
 import tempfile
-import time
+from pathlib import Path
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
+sys.path.append(str(Path(__file__).resolve().parents[3] / "scripts"))
 
+import kit  # noqa: E402
 
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as server:
-        return server.getsockname()[1]
-
-
-def eventually(what, probe):
-    end = time.monotonic() + 60
-    while not probe():
-        assert time.monotonic() < end, f"not within a minute: {what}"
-        time.sleep(0.1)
-
-
-class Editor:
-    def __init__(self, name, scratch, peer=None):
-        self.port = free_port()
-        self.environment = {
-            "PATH": f"{scratch}/prefix/bin:/usr/bin:/bin", "HOME": str(scratch),
-            "BYLINE_HOME": f"{scratch}/{name}", "BYLINE_PORT": str(self.port), "BYLINE_INTERFACE": "lo",
-            "BYLINE_DISCOVERY": "off", **({"BYLINE_PEER": f"127.0.0.1:{peer.port}"} if peer else {}),
-        }
-
-    def run(self, *arguments):
-        return subprocess.run(["byline", *arguments], env=self.environment, capture_output=True, text=True)
-
-    def byline(self, *arguments):
-        result = self.run(*arguments, "--json")
-        assert result.returncode == 0, result
-        return json.loads(result.stdout)
-
-    def start_daemon(self):
-        daemons.append(subprocess.Popen(["bylined", "--no-board", "--no-notify"], env=self.environment))
-        eventually("the daemon answers", lambda: self.run("status").returncode == 0)
-
-
-def meet(scratch):
-    ada = Editor("ada", scratch)
-    ada.byline("init", "The Daily Example", "--name", "Ada")
-    ada.start_daemon()
-    grace = Editor("grace", scratch, peer=ada)
-    grace.byline("join", ada.byline("invite")["code"], "--name", "Grace")
-    grace.start_daemon()
-    ada.byline("claim", "budget", "--wait")
-    eventually("Grace sees Ada's lock", lambda: grace.byline("locks"))
-    assert grace.run("claim", "budget").returncode == 3
-
-
-daemons = []
 with tempfile.TemporaryDirectory(prefix="byline-") as directory:
-    clone, prefix = pathlib.Path(directory, "clone"), pathlib.Path(directory, "prefix")
-    subprocess.run(["git", "clone", "--quiet", ROOT.as_uri(), clone], check=True)
+    clone, prefix = Path(directory, "clone"), Path(directory, "prefix")
+    subprocess.run(["git", "clone", "--quiet", kit.ROOT.as_uri(), clone], check=True)
     subprocess.run([clone / "scripts/bootstrap"], check=True)
     subprocess.run([clone / "scripts/install", "--prefix", prefix], check=True)
     shutil.rmtree(clone)
+    ada, grace = (kit.Machine(one, prefix / "bin", Path(directory, one, "home")) for one in ("Ada", "Grace"))
     try:
-        meet(directory)
-        subprocess.run([ROOT / "scripts/install", "--prefix", prefix, "--uninstall"], check=True)
-        assert [daemon.wait(60) for daemon in daemons] == [0, 0], "the removal stops the daemons"
+        kit.newsroom(ada, grace)
+        ada.byline("claim", "budget", "--wait")
+        kit.eventually("Grace sees Ada's lock", lambda: grace.byline("locks"))
+        grace.output("claim", "budget", status=3)
+        subprocess.run([kit.ROOT / "scripts/install", "--prefix", prefix, "--uninstall"], check=True)
+        assert [one.daemon.wait(60) for one in (ada, grace)] == [0, 0], "the removal stops the daemons"
     finally:
-        for daemon in daemons:
-            daemon.kill()
+        kit.end_children()
 print("two daemons met" + (", with the programs of BYLINE_BIN" if os.environ.get("BYLINE_BIN") else ""))

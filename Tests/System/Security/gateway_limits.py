@@ -9,7 +9,8 @@ import json
 import socket
 import ssl
 import sys
-import time
+
+from kit import eventually
 
 ADDRESS, CODE, FINGERPRINT = sys.argv[1:]
 GATEWAY = (ADDRESS, 7958)
@@ -44,13 +45,6 @@ def is_closed(connection):
         return True
 
 
-def wait_until(what, condition, seconds):
-    end = time.monotonic() + seconds
-    while not condition():
-        assert time.monotonic() < end, f"not within {seconds} s: {what}"
-        time.sleep(0.2)
-
-
 def check_fingerprint():
     connection = connect(GUEST)
     shown = hashlib.sha256(connection.sock.getpeercert(binary_form=True)).digest().hex(":").upper()
@@ -72,7 +66,7 @@ def flood_and_trickle(token):
     slow = connect(GREEDY).sock
     slow.sendall(b"GET / HTTP/1.1\r\nHost: x\r\nX-Slow: ")
     silent = [socket.create_connection(GATEWAY, source_address=(GREEDY, 0)) for _ in range(500)]
-    wait_until("the surplus is refused", lambda: sum(not is_closed(one) for one in silent) < 32, 8)
+    eventually("the surplus is refused", lambda: sum(not is_closed(one) for one in silent) < 32, 8)
     assert post(GUEST, "/v1/locks/lead/claim", {}, token)[0] == 200
 
     def trickle():
@@ -81,8 +75,8 @@ def flood_and_trickle(token):
         slow.send(b"x")
         return False
 
-    wait_until("a slow request ends", trickle, 30)
-    wait_until("silent connections end", lambda: all(map(is_closed, silent)), 30)
+    eventually("a slow request ends", trickle, 30)
+    eventually("silent connections end", lambda: all(map(is_closed, silent)), 30)
 
 
 def open_streams(token):
@@ -95,7 +89,7 @@ def open_streams(token):
     assert statuses == [200] * 32 + [429] * 2, statuses
     for one in kept:
         one.close()
-    wait_until("there is room again", lambda: post(GUEST, "/v1/locks/lead/check", {}, token)[0] == 200, 10)
+    eventually("there is room again", lambda: post(GUEST, "/v1/locks/lead/check", {}, token)[0] == 200, 10)
 
 
 check_fingerprint()

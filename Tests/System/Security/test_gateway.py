@@ -74,7 +74,8 @@ def test_a_client_that_exceeds_the_limits_is_refused_without_blocking_others(lab
     # The script uses a second address for the guest.
     machine.shell("ip address add 10.77.0.99/24 dev eth0")
     script = Path(__file__).with_name("gateway_limits.py")
-    result = machine.begin("python3", script, ada.ip, link["code"], link["fingerprint"]).end(120)
+    python = ["env", f"PYTHONPATH={ROOT}/scripts", "python3"]
+    result = machine.begin(*python, script, ada.ip, link["code"], link["fingerprint"]).end(120)
     assert result.returncode == 0, result.stderr
 
 

@@ -193,7 +193,7 @@ def test_after_a_loss_rich_text_stays_whole_and_can_be_copied(ada, grace):
     grace.start("ask", ARTICLE, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     page.sees_on_top("Grace asks")
     page.paste(".")
-    page.shortcut("a")
+    page.key("Control+a")
     grace.byline("take", ARTICLE, "--yes", "--now")
     page.sees_on_top("Grace took")
     assert page.run("() => scrollY > 1000 && document.activeElement.id") == "rich"

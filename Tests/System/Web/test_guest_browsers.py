@@ -3,13 +3,11 @@
 import json
 import os
 import signal
-import subprocess
 
 import pytest
 from guests import (
     GATEWAY,
     GUEST_HOST,
-    LAB,
     NOTIFICATION_SPY,
     Guest,
     Phone,
@@ -22,7 +20,7 @@ from guests import (
     state_of,
 )
 from harness import STORY, steadily
-from kit import ROOT, eventually, lab
+from kit import eventually, lab
 from page import OPTIONS, Page, row
 from seats import LEAD, SITE, serve_cms, write
 
@@ -301,10 +299,3 @@ def test_a_page_whose_browser_denies_access_to_the_local_network_names_that_caus
     mia.sees("body > #status", "live")
     assert ada.run("seats", "disable").returncode == 0
     mia.sees("#cause", "Byline cannot be reached")
-
-
-def test_the_board_and_the_cms_work_for_a_guest_in_firefox(ada, grace):
-    serve_cms(ada, grace)
-    variables = [f"LINK={link_for('Noor', ada)}", f"GRACE_HOME={grace.home}"]
-    test = ROOT / "Tests/System/Web/redux/seat-firefox.test.mjs"
-    subprocess.run([LAB, "exec", GUEST_HOST, "env", *variables, "node", test], check=True)

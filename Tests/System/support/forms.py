@@ -86,16 +86,11 @@ class Form(Page):
     def is_in(self, state):
         self.sees(f"byline-lock[state={state}]")
 
-    def shortcut(self, letter):
-        for kind in ("rawKeyDown", "keyUp"):
-            key = {"key": letter, "modifiers": 2, "windowsVirtualKeyCode": ord(letter.upper())}
-            self.call("Input.dispatchKeyEvent", type=kind, **key)
-
     def cannot_submit(self):
         # The browser builds a form's data as the first step of sending it.
         self.run("() => addEventListener('formdata', () => { globalThis.wasSent = true; })")
         self.run("() => { globalThis.wasSent = false; }")
-        self.shortcut("s")
+        self.key("Control+s")
         for method in ("requestSubmit", "submit"):
             self.run("(method) => document.querySelector('byline-lock form')[method]()", method)
         assert self.run("() => globalThis.wasSent") is False
@@ -135,7 +130,7 @@ class Admin(Form):
     def write(self, text):
         self.is_in("editing")
         self.click("iframe")
-        self.shortcut("a")
+        self.key("Control+a")
         self.paste(text)
 
     def try_to_type(self):
@@ -143,13 +138,13 @@ class Admin(Form):
         self.paste("ê")
         self.key("Enter")
         for letter in "zx":
-            self.shortcut(letter)
+            self.key(f"Control+{letter}")
 
     def copies_all(self, selector, text):
         self.click(selector)
-        self.shortcut("a")
+        self.key("Control+a")
         self.try_to_type()
-        self.shortcut("c")
+        self.key("Control+c")
         assert (copied := self.clipboard().strip()) == text, copied
 
     def save(self, button="_save"):

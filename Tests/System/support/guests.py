@@ -7,9 +7,7 @@ from kit import ROOT, eventually
 from page import Page, row
 from tools import needs
 
-needs_guest_tools = needs(
-    "chromium", "firefox-esr", "node", "/usr/share/nodejs/redux", "/usr/share/nodejs/ws", "vim", "bindfs"
-)
+needs_guest_tools = needs("chromium", "node", "/usr/share/nodejs/redux", "vim", "bindfs")
 LAB = ROOT / "scripts/lab"
 GUEST_HOST = "3"
 GATEWAY = "https://10.77.0.1:7958"

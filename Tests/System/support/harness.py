@@ -160,6 +160,10 @@ class Machine(kit.Machine):
     def get(self, resource):
         return json.loads(self.read(f"/v1/{resource}"))
 
+    def post(self, resource, **body):
+        """Returns the answer, whatever its status."""
+        return json.load(self.request("POST", f"/v1/{resource}", body))
+
     def status(self):
         return self.get("status")
 
@@ -214,14 +218,17 @@ class Machine(kit.Machine):
         words = "a colleague is on this network"
         eventually(f"{self} knows its network", lambda: words in self.log.read_text(), 15)
 
-    def sees(self, editor, changes=None, agent=None, article=STORY):
+    def sees(self, editor, changes=None, agent=None, article=STORY, seconds=None):
+        """Waits until the editor holds the article, and returns the lock."""
         def probe():
             lock = self.lock(article)
             holder = lock and lock["state"] == "held" and (lock["holder"]["editor"], lock["holder"]["agent"])
             state = lock and lock.get("changes", {}).get("state")
-            return holder == (editor, agent) and changes in (None, state) and lock
+            if holder != (editor, agent) or changes not in (None, state):
+                raise NotYet(lock)
+            return lock
 
-        return eventually(f"host {self.number} sees {editor} {agent} hold {article} {changes}", probe)
+        return eventually(f"{self} sees {editor} {agent} hold {article} {changes}", probe, seconds)
 
     def sees_both(self):
         return [member["state"] for member in self.byline("who")] == ["here", "here"]

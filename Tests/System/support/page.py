@@ -2,6 +2,8 @@
 
 import base64
 import contextlib
+import copy
+import itertools
 import json
 import os
 import pathlib
@@ -34,7 +36,12 @@ LOCATE = """(selector, text) => {
   return isOnTop && !found.matches(":disabled") && point;
 }""".replace("FIND_ALL", FIND_ALL)
 CONSOLE_EVENTS = ("Runtime.exceptionThrown", "Runtime.consoleAPICalled", "Log.entryAdded")
-KEY_CODES = {"Enter": 13, "Escape": 27, "Tab": 9, "ArrowDown": 40}
+# Each named key's code in Chromium, and its character in WebDriver.
+KEYS = {
+    "Backspace": (8, "\ue003"), "Tab": (9, "\ue004"), "Enter": (13, "\ue006"), "Control": (17, "\ue009"),
+    "Escape": (27, "\ue00c"), "PageDown": (34, "\ue00f"), "ArrowLeft": (37, "\ue012"),
+    "ArrowDown": (40, "\ue015"),
+}
 
 
 def row(article):
@@ -55,7 +62,7 @@ def record_opening(home, *kinds):
 
 
 class Page:
-    options = OPTIONS
+    options, locator = OPTIONS, LOCATE
     # How long a wait may take. None is a minute at least.
     seconds = None
 
@@ -69,7 +76,7 @@ class Page:
             stdout=subprocess.PIPE,
             stderr=subprocess.DEVNULL,
         )
-        self.buffer, self.count, self.session, self.target = b"", 0, None, None
+        self.buffer, self.numbers, self.session, self.target = bytearray(), itertools.count(), None, None
         # `errors` has the uncaught exceptions, and `console` also all messages and violations of a policy.
         self.clicks, self.errors, self.console = 0, [], []
         self.new_tab(url)
@@ -82,34 +89,55 @@ class Page:
         return cls(url or machine.byline("board")["url"], launcher, machine.scratch / "browser")
 
     def send(self, method, **params):
-        self.count += 1
         session = {} if method.startswith(("Target.", "Browser.")) else {"sessionId": self.session}
-        message = {"id": self.count, "method": method, "params": params, **session}
+        message = {"id": next(self.numbers), "method": method, "params": params, **session}
         self.process.stdin.write(json.dumps(message).encode() + b"\0")
         self.process.stdin.flush()
+        return message["id"]
 
-    def call(self, method, **params):
-        self.send(method, **params)
+    def exchange(self, method, **params):
+        number = self.send(method, **params)
         while True:
             while b"\0" not in self.buffer:
                 assert select.select([self.process.stdout], [], [], 300)[0], "Chromium hangs"
                 data = os.read(self.process.stdout.fileno(), 1 << 20)
                 assert data, "Chromium has ended"
                 self.buffer += data
-            text, _, self.buffer = self.buffer.partition(b"\0")
+            text, _, self.buffer[:] = self.buffer.partition(b"\0")
             answer = json.loads(text)
             if answer.get("method") == "Runtime.exceptionThrown":
                 self.errors.append(answer["params"])
             if answer.get("method") in CONSOLE_EVENTS:
                 self.console.append(answer["params"])
-            if answer.get("id") == self.count:
-                return answer.get("result", {})
+            if answer.get("id") == number:
+                return answer
+
+    def call(self, method, **params):
+        """Ignores a refusal, such as that of a page that is being replaced."""
+        return self.exchange(method, **params).get("result", {})
+
+    def demand(self, method, **params):
+        answer = self.exchange(method, **params)
+        assert "error" not in answer, answer
+        return answer["result"]
+
+    def attach(self, url, **options):
+        self.target = self.demand("Target.createTarget", url=url, **options)["targetId"]
+        self.session = self.demand("Target.attachToTarget", targetId=self.target, flatten=True)["sessionId"]
+        self.send("Runtime.enable")
+
+    def open(self, url):
+        """Returns another tab. Unlike `new_tab`, it emulates neither a size nor the focus."""
+        tab = copy.copy(self)
+        tab.attach(url)
+        return tab
+
+    def close_tab(self):
+        self.demand("Target.closeTarget", targetId=self.target)
 
     def new_tab(self, url, closes_last=True, **options):
         old = self.target
-        self.target = self.call("Target.createTarget", url="about:blank", **options)["targetId"]
-        self.session = self.call("Target.attachToTarget", targetId=self.target, flatten=True)["sessionId"]
-        self.call("Runtime.enable")
+        self.attach("about:blank", **options)
         self.call("Log.enable")
         self.call("Emulation.setFocusEmulationEnabled", enabled=True)
         self.resize(1360, 800)
@@ -122,7 +150,7 @@ class Page:
         first = self.target, self.session
         self.new_tab(url, closes_last=False)
         yield
-        self.call("Target.closeTarget", targetId=self.target)
+        self.close_tab()
         self.target, self.session = first
         self.call("Page.bringToFront")
 
@@ -158,6 +186,9 @@ class Page:
         assert "exceptionDetails" not in answer, answer
         return answer.get("result", {}).get("value")
 
+    def value(self, expression):
+        return self.run(f"async () => ({expression})")
+
     def texts(self, selector):
         script = """(selector) => FIND_ALL(selector)
           .filter((one) => one.checkVisibility())
@@ -186,6 +217,11 @@ class Page:
             text = self.run("() => document.body.innerText")
             raise AssertionError(f"{failure}; errors: {self.errors}; the page says: {text}") from failure
 
+    def reaches(self, expression, seconds=None):
+        """Waits until the expression is true. It may throw meanwhile."""
+        script = f"async () => {{ try {{ return Boolean({expression}); }} catch {{ return false; }} }}"
+        self.until(expression, lambda: self.run(script), seconds)
+
     def sees(self, selector, *parts):
         """Returns the text of the first such element that has all the parts."""
 
@@ -200,9 +236,9 @@ class Page:
     def point(self, selector, text=""):
         def probe():
             # A layout that is still changing would make the click miss.
-            point = self.run(LOCATE, selector, text)
+            point = self.run(self.locator, selector, text)
             time.sleep(0.05)
-            return point and point == self.run(LOCATE, selector, text) and point
+            return point and point == self.run(self.locator, selector, text) and point
 
         point = self.until(f"{selector} {text} can be pressed", probe)
         self.hover(point)
@@ -224,6 +260,21 @@ class Page:
 
     def click(self, selector, text=""):
         self.click_at(self.point(selector, text))
+
+    def stroke(self, path):
+        """The button is down from the first point to the last."""
+        self.hover(path[0])
+        self.call("Input.dispatchMouseEvent", type="mousePressed", button="left", clickCount=1, **path[0])
+        for point in path[1:]:
+            self.call("Input.dispatchMouseEvent", type="mouseMoved", button="left", **point)
+        self.call("Input.dispatchMouseEvent", type="mouseReleased", button="left", clickCount=1, **path[-1])
+
+    def drag(self, selector, target):
+        first, last = self.point(selector), self.point(target)
+        self.stroke([
+            {axis: first[axis] + (last[axis] - first[axis]) * share for axis in "xy"}
+            for share in (0, 0.3, 0.6, 0.9, 1)
+        ])
 
     def choose(self, article, verb):
         self.click(f"{row(article)} .more")
@@ -251,10 +302,16 @@ class Page:
         self.call("Page.reload")
         self.until("the page is loaded again", lambda: self.run("() => !globalThis.isOld"))
 
-    def key(self, name):
-        key = {"key": name, "code": name, "windowsVirtualKeyCode": KEY_CODES[name]}
-        self.call("Input.dispatchKeyEvent", type="keyDown", text="\r" if name == "Enter" else "", **key)
-        self.call("Input.dispatchKeyEvent", type="keyUp", **key)
+    def key(self, chord):
+        """Presses a key such as "x", "Enter" or "Control+a"."""
+        names = chord.split("+")
+        modifiers = 2 if "Control" in names else 0
+        for kind, order in (("keyDown", names), ("keyUp", names[::-1])):
+            for name in order:
+                code, number = (name, KEYS[name][0]) if name in KEYS else ("", ord(name.upper()))
+                text = "\r" if name == "Enter" else "" if modifiers or code else name
+                key = {"key": name, "code": code, "windowsVirtualKeyCode": number, "modifiers": modifiers}
+                self.call("Input.dispatchKeyEvent", type=kind, text=text if kind == "keyDown" else "", **key)
 
     def clipboard(self):
         self.call("Browser.grantPermissions", permissions=["clipboardReadWrite", "clipboardSanitizedWrite"])
@@ -287,5 +344,7 @@ class Page:
         os.makedirs(directory, exist_ok=True)
         for width in (390, 1360):
             self.resize(width, 800)
-            picture = base64.b64decode(self.call("Page.captureScreenshot")["data"])
-            pathlib.Path(directory, f"{name}-{width}.png").write_bytes(picture)
+            pathlib.Path(directory, f"{name}-{width}.png").write_bytes(self.picture())
+
+    def picture(self):
+        return base64.b64decode(self.call("Page.captureScreenshot")["data"])

@@ -176,18 +176,10 @@ class Workstation:
         wait(f"{self} is warned of {text!r}", lambda: shows(text, self.warnings()))
 
     def sees(self, editor, changes=None, name=STORY):
-        """Waits until the editor holds the file, and returns the lock."""
-        def probe():
-            lock = self.lock(name)
-            is_hers = lock and lock["state"] == "held" and lock["holder"]["editor"] == editor
-            if not is_hers or changes not in (None, (lock.get("changes") or {}).get("state")):
-                raise NotYet(lock)
-            return lock
-
-        return wait(f"{self} sees {editor} hold {name} {changes or ''}", probe)
+        return self.host.sees(editor, changes, article=f"Articles/{name}", seconds=PATIENCE)
 
     def sees_free(self, name=STORY):
-        wait(f"{self} sees {name} free", lambda: not self.lock(name))
+        self.host.sees_free(f"Articles/{name}", PATIENCE)
 
     def sees_save(self, other, name=STORY):
         """Waits until the last recorded revision is that of the file on a workstation."""

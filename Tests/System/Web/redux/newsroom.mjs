@@ -60,10 +60,8 @@ class Daemon {
 }
 
 class OwnDaemon extends Daemon {
-  async start(origins = this.origins ?? [], environment = {}) {
-    this.origins = origins;
-    this.process = spawn("bylined", origins.flatMap((origin) => ["--allow-origin", origin]),
-      { stdio: "ignore", env: { ...process.env, ...environment } });
+  async start(environment = {}) {
+    this.process = spawn("bylined", { stdio: "ignore", env: { ...process.env, ...environment } });
     await eventually("Ada's daemon is connected", async () => {
       const { connectivity, board } = await this.get("/v1/status");
       return connectivity === "connected" && board;

@@ -101,7 +101,7 @@ async function correctedClock() {
   const file = `${process.env.BYLINE_HOME}/clock`;
   writeFileSync(file, "-1h");
   await ada.stop();
-  await ada.start([], {
+  await ada.start({
     LD_PRELOAD: fakeTime, FAKETIME_TIMESTAMP_FILE: file, FAKETIME_NO_CACHE: "1", FAKETIME_DONT_FAKE_MONOTONIC: "1",
   });
   const pages = [await open(ada), await open(grace)];

@@ -1,4 +1,4 @@
-// TinyMCE on `byline.open`. The CMS is that of open.test.mjs.
+// TinyMCE on `byline.open`. The CMS is that of site.mjs.
 
 import { setUpByline } from "./byline-redux.js";
 

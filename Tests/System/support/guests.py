@@ -53,7 +53,6 @@ class Guest(Page):
         def count():
             return sum(text in body for body in self.run("() => notified"))
 
-        # A failing `until` would hang in its picture of a background tab.
         eventually(f"she has {times} notifications with {text}", lambda: count() >= times)
         time.sleep(1)
         assert count() == times, self.run("() => notified")

@@ -347,4 +347,6 @@ class Page:
             pathlib.Path(directory, f"{name}-{width}.png").write_bytes(self.picture())
 
     def picture(self):
+        # A tab in the background draws nothing, and would never answer.
+        self.call("Page.bringToFront")
         return base64.b64decode(self.call("Page.captureScreenshot")["data"])

@@ -84,7 +84,7 @@ run_release_steps() {
     fi
     part 'swift test' env --unset=BYLINE_{BIN,EVERY_RELEASE,{LONG,TIMED}_TESTS} \
         bash -c 'source scripts/lib.sh && swiftpm build && swiftpm test'
-    part 'Debian 13' scripts/release/debian13 "$isolated" python3 -B -m pytest Tests/System -q -m debian13
+    part 'Debian 13' scripts/release/debian13 "$isolated" pytest-3 Tests/System -qm debian13 -o cache_dir=/tmp
     part 'packages' bash -ec 'rm -rf .build/packages; scripts/package .build/packages
         REVISION=2 scripts/package --rpm .build/packages/newer'
     part 'packages, installed' pytest Tests/System/Packaging -m package

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Byline's local API
-  version: 0.21.0
+  version: 0.22.0
   description: |
     `bylined` serves this API on its Unix socket for its user's programs, and on loopback TCP for its user's
     browsers (see `byline board`). Bodies are JSON. Article ids are percent-encoded in paths, with "/" as %2F,
@@ -21,7 +21,7 @@ servers:
     description: |
       byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. For the default home,
       $XDG_RUNTIME_DIR/byline/byline.sock is a link to it. The `Server` response header contains the daemon's
-      version, as in `bylined/0.21.0`. Beyond 512 open connections, a further one waits for at most a second, and
+      version, as in `bylined/0.22.0`. Beyond 512 open connections, a further one waits for at most a second, and
       then gets status 503 with the error `limit`.
   - url: http://127.0.0.1:7948
     description: |
@@ -381,6 +381,25 @@ paths:
         '200': { description: The versions, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/KeptVersion' } } } } }
         '403': { $ref: '#/components/responses/Outside' }
         '409': { $ref: '#/components/responses/Failed' }
+  /v1/documents/{article}/deletion:
+    parameters: [{ $ref: '#/components/parameters/article' }]
+    get:
+      tags: [Documents and this machine]
+      summary: Says what deleting the kept versions of a document means, for the editor to confirm. It changes nothing.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The sentences, content: { application/json: { schema: { type: object, required: [editorText], properties: { editorText: { type: string } } } } } }
+        '403': { $ref: '#/components/responses/Outside' }
+        '409': { $ref: '#/components/responses/Failed' }
+    post:
+      tags: [Documents and this machine]
+      summary: Deletes the kept versions of a document, like `byline versions --delete --yes`. The document is not changed.
+      requestBody: { $ref: '#/components/requestBodies/Nothing' }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/Done' }
+        '403': { $ref: '#/components/responses/Outside' }
+        '409': { $ref: '#/components/responses/Failed' }
   /v1/documents/{article}/diff:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
@@ -400,7 +419,7 @@ paths:
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [revision], properties: { revision: { $ref: '#/components/schemas/RevisionPrefix' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: The new file, content: { application/json: { schema: { type: object, required: [path, revision], properties: { path: { type: string }, revision: { type: string } } } } } }
+        '200': { description: The new file, content: { application/json: { schema: { type: object, required: [path, revision], properties: { path: { type: string }, revision: { type: string }, private: { type: boolean, description: 'Whether only the editor can read it' } } } } } }
         '403': { $ref: '#/components/responses/Outside' }
         '409': { $ref: '#/components/responses/Failed' }
   /v1/documents/{article}/merge:
@@ -450,7 +469,7 @@ paths:
       summary: Examines this machine and its network, like `byline doctor --json`.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: 'The report; see reference/Doctor.md', content: { application/json: { schema: { $ref: '#/components/schemas/DoctorReport' } } } }
+        '200': { description: The report, content: { application/json: { schema: { $ref: '#/components/schemas/DoctorReport' } } } }
         '409': { $ref: '#/components/responses/Failed' }
   /v1/machine/suggestions:
     get:
@@ -725,7 +744,7 @@ paths:
   /v1/members/leave:
     post:
       tags: [Members and invites]
-      summary: Removes this daemon's member from the newsroom permanently. An admin cannot leave, and must be removed instead.
+      summary: Removes this daemon's member from the newsroom permanently. An admin who has colleagues must be removed instead.
       requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { confirmed: { $ref: '#/components/schemas/MemberRequest/properties/confirmed' } } } } } }
       responses: *memberResponses
   /v1/members/rename:
@@ -789,7 +808,11 @@ paths:
   /v1/notices:
     get:
       tags: [Events and actions]
-      summary: Lists the notices that this editor has not seen, oldest first. They report lost locks (`lost`), answers (`answered`), two saves from one revision (`revisionForked`), a colleague's work on an article that this editor keeps (`overlapped`), changes to this member's role or membership (`promoted`, `removed`, `rekeyed`) and, for admins, keys that two machines use (`cloned`) and uses of the recovery code. Notices survive restarts.
+      summary: Lists the notices that this editor has not seen, oldest first.
+      description: |
+        They report lost locks (`lost`), answers (`answered`), two saves from one revision (`revisionForked`), a colleague's work on an article that this editor keeps (`overlapped`), changes to this member's role or membership (`promoted`, `removed`, `rekeyed`) and, for admins, keys that two machines use (`cloned`) and uses of the recovery code. Notices survive restarts.
+
+        For a fork, each of its two editors gets one `revisionForked`, and a machine keeps up to 1,024 of them. A claim carries only its last save, so the notice may be missed if a third editor continued one of the texts before the machines met, if one editor's save replaced the other's and was then continued, or if over 30 saves followed. It may be false after an undo that this machine never learned of. For a folder's file, only two saves with the same base are reported.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: 'Events of the types `removed`, `rekeyed`, `promoted`, `lost`, `answered`, `cloned`, `overlapped` and `revisionForked`', content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Event' } } } } }
@@ -1234,7 +1257,7 @@ components:
           items:
             type: object
             properties:
-              code: { type: string, description: A code of reference/Doctor.md }
+              code: { type: string, description: The fault's stable name, examples: [not-joined, other-newsroom, no-daemon, daemon-hung, home-unusable, bad-settings, daemon-warning, no-network, wrong-interface, dead-route, vpn-captures-route, firewall-here, port-outside-profile, firewall-guests, guest-problem, firewall-colleague, client-isolation, one-way, colleague-silent, peer-unreachable, not-synced, cut-off, multicast-lost, mdns-blocked, port-taken, undiscoverable, address-conflict, clock-skew, mixed-versions, copied-key, long-silent, one-admin, disk-full, disk-read-only, disk-stalled, folder-problem, unprotected, libreoffice-python] }
               severity: { type: string, examples: [problem, note] }
               machines: { type: array, items: { type: string }, description: 'The other machines concerned, such as `Grace on host-2`; empty for this machine' }
               cause: { type: string }
@@ -1710,7 +1733,7 @@ components:
         language: { type: string, description: 'The language of every `editorText`, such as de' }
         cutOffReason:
           type: string
-          examples: [listening, sleeping, unheard, syncing, behind, noMajority, suspectedPartition, unreachable, awaitingGateway, hearsNobody]
+          examples: [listening, sleeping, unheard, syncing, behind, noMajority, colleaguesMoved, hubSilent, suspectedPartition, unreachable, awaitingGateway, hearsNobody]
           description: |
             Why this machine is cut off:
             - `listening`: The daemon started or woke less than 5 s ago.
@@ -1718,6 +1741,8 @@ components:
             - `unheard`: The daemon hears colleagues, but they do not hear it.
             - `syncing`: It is heard, but has not synced yet.
             - `noMajority`: Under the policy quorum, it reaches no majority.
+            - `colleaguesMoved`: No colleague is heard, and a machine announces that it has moved to a new newsroom.
+            - `hubSilent`: No colleague is heard, and neither is the always-on member at a configured address on another network.
             - `suspectedPartition`: Several colleagues vanished together. Two laptops that were closed within 10 s can look like that; if they did leave, restart the daemon. Without logind, or if the network goes down first, a sleep is not announced, and counts as vanishing.
             - `unreachable`: A colleague's daemon answers only mDNS. Behind a router that reflects mDNS, a daemon that has vanished seems to answer for up to two minutes.
             - `behind`: This machine has missed a colleague's change, and has no TCP link over which to fetch it.
@@ -1725,7 +1750,7 @@ components:
             - `hearsNobody`: Neither a colleague nor the router of a known network responds.
         lastContact: { $ref: '#/components/schemas/Time', description: The time of the last contact with a colleague; absent if there has never been contact }
         discovery: { type: string }
-        stateDigest: { type: string }
+        stateDigest: { type: string, description: It does not cover the history }
         pending: { type: array, items: { type: string }, description: The articles for which this member is waiting for acknowledgements }
         lamport: { type: integer }
         version: { type: string }

@@ -89,7 +89,7 @@ import Wire
     }
 
     @Test(arguments: [
-        (nil, true), ("0.13.0", true), ("0.19.9", true), ("0.20.0", false), ("1.0.0", false),
+        (nil, true), ("0.13.0", true), ("0.21.9", true), ("0.22.0", false), ("1.0.0", false),
         ("python", false), ("0.5.0-beta", false),
     ])
     func `only a release before the oldest supported one is unsupported`(

@@ -157,18 +157,6 @@ import Wire
         #expect(try handover(to: cy, in: cluster) == nil)
     }
 
-    @Test func `an older daemon's lock is not shown as released`() throws {
-        let cluster = Cluster(5, isStarted: false)
-        cluster[fred].host.software = "0.13.0"
-        for index in 0..<5 { cluster.start(index) }
-        cluster.run(.seconds(6))
-        goOnHoliday(fred, in: cluster)
-        try edit(bo, in: cluster)
-        depart(bo, by: .leave, in: cluster)
-        let lock = try #require(cluster[0].lock(article)).claim
-        #expect(lock.member == cluster[fred].member && lock.isUnsaved)
-    }
-
     @Test func `under quorum, an older note does not decide while a claim is pending`()
         throws
     {

@@ -42,12 +42,6 @@ extension LockLayer {
         mutableClaims.resume(kept, &out)
     }
 
-    /// Records a suspend, after which this node cannot vouch for its claims.
-    package mutating func handleWaking(_ out: inout Outbox) {
-        removeSleepMarks(&out)
-        mutableClaims.recordAbsence()
-    }
-
     /// Drops all that this member holds or awaits, after a sleep beyond the horizon.
     ///
     /// It also forgets its colleagues' entries. Fred may have released a lock since, and gone on

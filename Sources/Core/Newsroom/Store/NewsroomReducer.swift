@@ -52,7 +52,6 @@ extension NewsroomState {
         }
         // Before announcing, so an article that this member takes in its turn never appears free.
         locking.processLines(after: timed.action, &out)
-        if locking.claims.log.peers.sleepAnnounced != nil { locking.markFilesClaimedByHand(&out) }
         locking.announce(&out)
         log.deliverActions(&out)
         // Last, so that all acks of the action go in one message.
@@ -181,7 +180,7 @@ extension NewsroomState {
     /// so it cannot vouch for its own claims or for other members until it hears from a peer.
     private mutating func resume(after slept: Span, _ out: inout Outbox) {
         locking.follow(peers.wake(isAtStake: locking.isAtStake, &out), &out)
-        locking.handleWaking(&out)
+        locking.mutableClaims.recordAbsence()
         updateConnectivity(&out)
         if slept > NewsroomLimits.horizon { locking.startOver(after: slept, &out) }
     }

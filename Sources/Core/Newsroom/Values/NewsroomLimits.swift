@@ -5,7 +5,7 @@ public enum NewsroomLimits {
     /// A daemon's version: a semantic version with room for a pre-release tag.
     public static let softwareBytes = 64
     /// The oldest release that colleagues may run without a warning.
-    public static let oldestSupportedRelease = [0, 20, 0]
+    public static let oldestSupportedRelease = [0, 22, 0]
     /// An article's id, which must fit in a path and a log line.
     public static let articleBytes = 256
     /// An article's title: the length of a headline.

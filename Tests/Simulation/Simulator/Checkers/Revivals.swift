@@ -67,10 +67,7 @@ final class Revivals: Checker {
         -> String?
     {
         guard last.isHeld || last.handoverNote != nil else { return nil }
-        let owner = simulation.hosts.first { $0.member == last.member }
-        if let removal = mustStayEnded[last.id], state.facts.counted.contains(removal),
-            owner?.software == Host.currentSoftware
-        {
+        if let removal = mustStayEnded[last.id], state.facts.counted.contains(removal) {
             return last.isHeld ? "is the lock" : "passes on its note"
         }
         guard last.isHeld, let author = beaten[last.id], state.roster.includes(author),

@@ -81,7 +81,7 @@ final class SameState: Checker {
                 source.mix(signature)
             }
             if case .claim(let claim)? = log?.entries[.claim(article)]?.payload.body {
-                source.mix(isEnded(claim, in: process.state) ? 1 : 0)
+                source.mix(process.state.roster.ended[claim.id] == nil ? 0 : 1)
             }
         }
         let derived = derived(process.state.locking.claims.lockTable.contests[article])
@@ -97,12 +97,6 @@ final class SameState: Checker {
         process.ask { compareWithOracle(article, $0, host, simulation) }
     }
 
-    /// Returns whether a removal lists a claim whose owner's daemon obeys such lists.
-    private func isEnded(_ claim: Claim, in state: NewsroomState) -> Bool {
-        guard state.roster.ended[claim.id] != nil else { return false }
-        return state.log.software(of: claim.member) == Host.currentSoftware
-    }
-
     /// Compares the state derived from new inputs with the oracle's result.
     private func compareWithOracle(
         _ article: ArticleID, _ state: NewsroomState, _ host: Host, _ simulation: Simulation
@@ -115,7 +109,9 @@ final class SameState: Checker {
             policy: state.roster.genesis?.policy ?? .advisory, members: state.roster.orderedIDs,
             voters: state.facts.voters.decided)
         var expected = oracle.deciding(claims)
-        if let claim = expected, isEnded(claim, in: state) { expected?.status = .released }
+        if let claim = expected, state.roster.ended[claim.id] != nil {
+            expected?.status = .released
+        }
         let deciding = state.locking.claims.lockTable.contests[article]?.deciding
         guard
             deciding?.claim.id != expected?.id || deciding?.claim.isHeld != expected?.isHeld

@@ -43,10 +43,6 @@ final class Host {
     /// Whether the disk was restored from an older copy, or the key also runs on another machine.
     /// Such a host cannot guarantee its promises.
     var isTainted = false
-    /// The version that its daemon announces. It runs today's rules whatever that is.
-    var software = Host.currentSoftware
-    /// The first version that has all of today's rules.
-    static let currentSoftware = "0.14.0"
     /// The articles that had unwritten claims when the last run ended.
     var unwritten: Set<ArticleID> = []
     /// The host's Byzantine behavior, if any.

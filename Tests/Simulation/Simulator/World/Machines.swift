@@ -14,7 +14,6 @@ extension Simulation {
         var boot = host.disk.boot(member: host.member, newsroom: host.newsroom)
         boot.port = Host.port
         boot.isNewBoot = isNewBoot
-        boot.software = TestNewsroom.text(host.software)
         boot.entropy = random.next()
         boot.trustsKnownNetworks = host.trustsKnownNetworks
         boot.hasJournal = host.journal != nil

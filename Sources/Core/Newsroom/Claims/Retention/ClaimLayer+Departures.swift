@@ -32,10 +32,6 @@ extension ClaimLayer {
         claim.isHeld || claim != claim.withoutHandover && !hasExpired(claim)
     }
 
-    /// Returns whether a departure has ended a claim. A daemon that does not obey the lists would
-    /// go on editing, so its held claim still counts.
-    package func isEndedByDeparture(_ claim: Claim) -> Bool {
-        guard roster.ended[claim.id] != nil else { return false }
-        return !claim.isHeld || log.obeysEndedLists(claim.member)
-    }
+    /// Returns whether a departure has ended a claim.
+    package func isEndedByDeparture(_ claim: Claim) -> Bool { roster.ended[claim.id] != nil }
 }

@@ -6,33 +6,6 @@ extension LockLayer {
     package mutating func prepareForSleep(_ out: inout Outbox) {
         // Otherwise a tab that was closed a moment ago would keep its article all night.
         expireSessions(grace: .zero, &out)
-        markFilesClaimedByHand(&out)
-    }
-
-    /// Marks the files that the editor has claimed by hand as possibly unsaved, so that only a
-    /// take-over moves them while she sleeps. The mark is not stored, and so ends with this run.
-    package mutating func markFilesClaimedByHand(_ out: inout Outbox) {
-        var marked: [Claim] = []
-        for article in claims.heldArticles.sorted() {
-            guard var mine = claims.lockTable.lock(of: article), mine.member == member,
-                !mine.isUnsaved, mine.isByHand == true
-            else { continue }
-            mine.changes = Changes(.possiblyUnsaved, since: now.wall)
-            marked.append(mine)
-        }
-        mutableClaims.amendForThisRun(marked, &out)
-    }
-
-    /// Puts back what the editor's programs had reported before the sleep.
-    mutating func removeSleepMarks(_ out: inout Outbox) {
-        for article in claims.heldArticles.sorted() {
-            guard var mine = claims.lockTable.claim(of: article, by: member), mine.hasSleepMark
-            else {
-                continue
-            }
-            track(&mine) { _ in }
-            mutableClaims.amend(mine, &out)
-        }
     }
 
     /// Returns a stored claim as it stands at the start of this run.
@@ -42,7 +15,7 @@ extension LockLayer {
     func resumed(_ claim: Claim, after boot: Boot, _ out: inout Outbox) -> Claim {
         guard claim.isHeld else { return claim }
         var claim = claim
-        // Another change just before the sleep may have stored it.
+        // Releases up to 0.22.0 marked some claims during a sleep, and may have stored that.
         if claim.hasSleepMark { claim.changes = nil }
         let belongsToSessions = boot.claimOwners[claim.article]?.isLasting == false
         guard boot.isNewBoot == true, belongsToSessions, !claim.isUnsaved, !roster.isSeat(member)

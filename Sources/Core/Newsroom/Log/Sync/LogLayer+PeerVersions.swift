@@ -18,13 +18,6 @@ extension LogLayer {
             && numbers.lexicographicallyPrecedes(NewsroomLimits.oldestSupportedRelease)
     }
 
-    /// Returns whether a member's daemon releases its claims that a removal lists as ended.
-    package func obeysEndedLists(_ other: MemberID) -> Bool {
-        guard other != member else { return true }
-        let numbers = (software(of: other) ?? "").split(separator: ".").compactMap { Int($0) }
-        return !numbers.lexicographicallyPrecedes([0, 14])
-    }
-
     /// The only version whose daemons do not announce it.
     private static let unannouncedVersion = "0.1.0"
 

@@ -44,6 +44,11 @@ import Wire
         dispatch(.command(RequestID(1), command), at: milliseconds)
     }
 
+    /// Sends a command whose answer waits for the disk.
+    private func askAndWrite(_ command: Newsroom.Command, at milliseconds: Int64) -> [Effect] {
+        store.settle(.command(RequestID(1), command), at: LineTests.time(milliseconds))
+    }
+
     private func reply(_ effects: [Effect]) -> Reply? {
         effects.lazy.compactMap { effect -> Reply? in
             if case .answer(_, let reply) = effect { reply } else { nil }
@@ -227,15 +232,15 @@ import Wire
         heldByAnother(at: 10)
         let details = ClaimDetails(
             metadata: ClaimMetadata(note: try Text("my turn", limit: NewsroomLimits.noteBytes)))
-        let waiting = ask(.wait(article, details, isLasting: false), at: 20)
+        let waiting = askAndWrite(.wait(article, details, isLasting: false), at: 20)
         #expect(reply(waiting) == .waiting(article, place: 1))
         let stamp = try #require(store.state.locking.waitQueue.waits[article]?.entry.lamport)
-        let again = ask(.wait(article, details, isLasting: false), at: 30)
+        let again = askAndWrite(.wait(article, details, isLasting: false), at: 30)
         #expect(reply(again) == .waiting(article, place: 1))
         #expect(
             store.state.locking.waitQueue.waits[article]?.entry.lamport == stamp,
             "its place stays its own")
-        #expect(again.count == 1, "nothing to write or to say")
+        #expect(again.count == 2, "only the answer, and its preparation")
 
         let offer = Offer(to: member(0), waitID: stamp)
         let taken = hear(
@@ -309,19 +314,19 @@ import Wire
                             term: Term(clamping: 1))), .claim(other), version: UInt64(10 + number),
                     stamp: 10), at: 10)
             if number == 0 { hear(presence(1), at: 10) }
-            ask(.wait(other, ClaimDetails(), isLasting: false), at: 20)
+            _ = askAndWrite(.wait(other, ClaimDetails(), isLasting: false), at: 20)
         }
         heldByAnother(at: 30)
         let refused = ask(.wait(article, ClaimDetails(), isLasting: false), at: 40)
         #expect(reply(refused) == .full(limit: NewsroomLimits.waitEntries))
         #expect(refused.count == 1)
         let first = try ArticleID("story-0")
-        #expect(reply(ask(.unwait(first), at: 50)) == .leftLine)
+        #expect(reply(askAndWrite(.unwait(first), at: 50)) == .leftLine)
         #expect(
             reply(ask(.wait(article, ClaimDetails(), isLasting: false), at: 60))
                 == .full(limit: NewsroomLimits.waitEntries), "a withdrawn one is remembered, too")
         #expect(
-            reply(ask(.wait(first, ClaimDetails(), isLasting: false), at: 70))
+            reply(askAndWrite(.wait(first, ClaimDetails(), isLasting: false), at: 70))
                 == .waiting(first, place: 1), "in the same place of its namespace")
     }
 }

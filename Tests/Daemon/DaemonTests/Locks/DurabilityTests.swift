@@ -32,6 +32,19 @@ import Vocabulary
         #expect(office.ada.events(.lost).map(\.reason) == [.unwritten])
     }
 
+    @Test func `joining and leaving the line report a full disk`() async throws {
+        let office = try await TestOffice("Ada", "Grace")
+        try await office.ada.claim("budget")
+        await office.advance(by: .seconds(1))
+        await office.grace.setDisk(.full)
+        for verb in [LockRequest.Verb.ask, .unwait, .wait] {
+            let error = await #expect(throws: (any Error).self) {
+                try await office.grace.request { try await $0.perform(verb, "budget") }
+            }
+            #expect("\(String(describing: error))".contains("disk"), "\(verb)")
+        }
+    }
+
     @Test func `a voter acknowledges a claim only when its promise is on disk`() async throws {
         let office = try await TestOffice("Ada", "Grace", policy: .quorum)
         await office.grace.setDisk(.stalled)

@@ -44,7 +44,7 @@ extension LockLayer {
         own.set(waiter)
         storePlace(own, stamp: own.entry.lamport, &out)
         let place = place(of: member, for: article) ?? 1
-        out.answer(.waiting(article, place: place))
+        out.answerWhenDurable(.waiting(article, place: place))
     }
 
     /// Returns whether this member waits already, and may not know the article's holder yet: the
@@ -79,7 +79,7 @@ extension LockLayer {
     /// Ends the wait of one session, or else of all programs.
     package mutating func unwait(_ article: ArticleID, in id: SessionID?, _ out: inout Outbox) {
         guard waitQueue.waits[article] != nil else { return out.answer(.notWaiting) }
-        out.answer(.leftLine)
+        out.answerWhenDurable(.leftLine)
         guard let id else { return leaveLine(article, &out) }
         endWait(for: article, in: id, &out)
     }

@@ -12,7 +12,7 @@ struct SettingsFile {
     }
 
     /// Far more than all settings with hundreds of peers need.
-    private static let bytesLimit = 64 << 10
+    static let bytesLimit = 64 << 10
 
     let entries: [Entry]
 

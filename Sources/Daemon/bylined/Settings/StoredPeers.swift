@@ -29,6 +29,11 @@ enum StoredPeers {
                     + "addresses, not \(list.addresses.count); remove one first\n")
             throw ExitCode.validationFailure
         }
+        guard list.text.utf8.count <= SettingsFile.bytesLimit else {
+            throw Obstacle(
+                "\(file.path) would have over \(SettingsFile.bytesLimit >> 10) KiB, and the daemon "
+                    + "would not start; shorten the file first")
+        }
         try write(list.text, to: file)
         return list.addresses
     }

@@ -61,6 +61,16 @@ import Testing
         #expect(try text() == original)
     }
 
+    @Test func `a file at its size limit can lose an address, but not gain one`() async throws {
+        let start = "peer = [\"hub:7947\"]\n#"
+        let full = start + String(repeating: "x", count: 65_535 - start.count) + "\n"
+        try write(full, to: file)
+        let refused = try await peers("add", "second")
+        #expect(refused.status == 1 && refused.errors.contains("64 KiB"), "\(refused)")
+        #expect(try text() == full)
+        #expect(try await peers("remove", "hub").status == 0)
+    }
+
     @Test func `a file with an error is reported and left alone`() async throws {
         try write("prot = 1\n", to: file)
         let outcome = try await peers("add", "hub")

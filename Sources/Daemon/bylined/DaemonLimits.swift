@@ -35,6 +35,9 @@ enum DaemonLimits {
     /// The delay before retrying services that did not fit in the node's address book. Dials free
     /// up space.
     static let discoveryRetryDelay = Span.seconds(1)
+    /// How long a call may wait for avahi-daemon. A healthy one answers within milliseconds, and a
+    /// hung one must not keep the daemon from stopping.
+    static let avahiAnswer = Duration.seconds(2)
     /// The maximum number of queued log lines. Further lines are dropped.
     static let logLines = 10_000
     /// Frames in the backtrace of a crash: more than any stack without runaway recursion has.

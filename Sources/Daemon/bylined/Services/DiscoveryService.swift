@@ -103,8 +103,12 @@ final class DiscoveryService: Service, Sendable {
             async let _: Void? = try? self.stayFindable()
             await self.skipPresentMembers()
         }
-        // Stopping may block on avahi-daemon, so it must not run on a cooperative thread.
-        await onThread { [discovery] in discovery?.stop() }
+        await callAvahi { [discovery] in discovery?.stop() }
+    }
+
+    /// Runs a call that blocks on avahi-daemon, and stops waiting for it if that hangs.
+    private func callAvahi(_ call: @escaping @Sendable () -> Void) async {
+        _ = await within(DaemonLimits.avahiAnswer) { await onThread(call) }
     }
 
     /// Announces an open door until the task is cancelled.
@@ -118,7 +122,7 @@ final class DiscoveryService: Service, Sendable {
         ) { _ in }
         door.start()
         try? await Task.sleep(for: PairingLimits.door)
-        await onThread { door.stop() }
+        await callAvahi { door.stop() }
     }
 
     private var discovery: Discovery? { backlog.withLock { $0.active?.discovery } }
@@ -151,7 +155,7 @@ final class DiscoveryService: Service, Sendable {
             serviceName: { self.discovery?.serviceName ?? "" }, interfaces: options.interfaces)
         while mode != .off {
             if backlog.withLock({ $0.formerTag }) != storedTag(DatedTag.former) {
-                await onThread { [discovery] in discovery?.stop() }
+                await callAvahi { [discovery] in discovery?.stop() }
                 start(mode)
             }
             let result = try await check.run()
@@ -166,7 +170,7 @@ final class DiscoveryService: Service, Sendable {
             if case .unanswered = result, isEmbedded, mayRestart {
                 logger.notice("the daemon's own mDNS responder does not answer; restarting it")
                 mayRestart = false
-                await onThread { [discovery] in discovery?.stop() }
+                await callAvahi { [discovery] in discovery?.stop() }
                 start(mode)
                 continue
             }
@@ -188,7 +192,7 @@ final class DiscoveryService: Service, Sendable {
                 state.peers.membersHere.filter { !state.peers.addresses(of: $0).isEmpty }
                     .map { "\(MemberTag($0, in: state.membership.newsroom))" }
             }
-            await onThread { [discovery] in discovery?.skipResolving(memberTags: tags) }
+            await callAvahi { [discovery] in discovery?.skipResolving(memberTags: tags) }
         }
     }
 

@@ -52,6 +52,12 @@ import Testing
         #expect(try undoes(text.replacing("缺", with: "出"), replaced, from: text))
     }
 
+    @Test func `a number's punctuation counts, and a table's delimiter does not`() {
+        let phrases = { (text: String) in Phrases(Array(text.utf8)) }
+        #expect(phrases("It costs 2.4 million.") != phrases("It costs 24 million."))
+        #expect(phrases("bus,2.4,6\nferry,\"1,5\",new") == phrases("bus;2.4;6\r\nferry;1,5;new"))
+    }
+
     @Test func `the values of attributes form no phrase`() throws {
         let page = { (id: Int) in "<p id=\"p\(id)\" at=\"\(id)\">The council met on Monday.</p>" }
         #expect(try !undoes(page(1), page(2), from: page(1)))

@@ -1,7 +1,8 @@
 /// Every three consecutive words of a text, as hashes.
 ///
-/// Punctuation and line ends do not count, because programs disagree on them. Markup ends a phrase,
-/// so that the ids and dates in attributes form none.
+/// Punctuation and line ends do not count, because programs disagree on them. After a digit,
+/// punctuation ends a word, so that "2.4" differs from "24". Markup ends a phrase, so that the ids
+/// and dates in attributes form none.
 package struct Phrases: Hashable, Sendable {
     /// Sorted, and without repetitions.
     private let hashes: [UInt64]
@@ -71,6 +72,7 @@ private struct PhraseReader {
 
     private(set) var phrases: [UInt64] = []
     private var word: UInt64?
+    private var isAfterDigit = false
     private var previous: UInt64?
     private var beforePrevious: UInt64?
 
@@ -83,8 +85,9 @@ private struct PhraseReader {
             endWord()
             previous = nil
             beforePrevious = nil
-        default: break
+        default: if isAfterDigit { endWord() }
         }
+        isAfterDigit = ("0"..."9").contains(Unicode.Scalar(byte))
     }
 
     mutating func endWord() { if let word = word.take() { append(word) } }

@@ -12,6 +12,8 @@ package struct TypedArticle: Sendable {
     package let isInFolder: Bool
     /// The ids of the files whose paths end like the argument.
     package private(set) var similarFiles: Set<String> = []
+    /// Those of them whose paths end in exactly the argument, if that is only an id.
+    package private(set) var missedFiles: Set<String> = []
     private let parts: [[UInt8]]
 
     /// Returns the arguments that may have meant another article. That excludes an existing file,
@@ -33,6 +35,14 @@ package struct TypedArticle: Sendable {
             return search(folders, for: articles) ?? articles
         }
         return found ?? []
+    }
+
+    /// Returns the ids of the arguments that name a file in a folder which does not exist.
+    package static func missingFiles(among arguments: [String]) -> [String] {
+        unlessHung(after: FolderLimits.hintSearch) {
+            arguments.compactMap { try? FolderFile.named($0) }.filter { $0.metadata == nil }
+                .map(\.article)
+        } ?? []
     }
 
     private init?(_ argument: String, in folders: [Folder]) {
@@ -85,6 +95,7 @@ package struct TypedArticle: Sendable {
         let article = folder.article(of: file)
         guard article != id, ends(Self.parts(of: folder.name + "/" + file)) else { return }
         similarFiles.insert(article)
+        if !isInFolder, ("/" + file).hasSuffix("/" + id) { missedFiles.insert(article) }
     }
 
     private func ends(_ path: [[UInt8]]) -> Bool {

@@ -6,8 +6,8 @@ internal import TimeLimits
 
 /// The articles on a command line, and the hints for those that may have meant another one.
 ///
-/// A hint costs a request and a search of the folders. So a command looks for one only after an
-/// answer that could mislead, such as "it is free", and never for an article that she held.
+/// A hint costs a request and a search of the folders. So a command looks for one only before a
+/// claim, or after an answer that could mislead, such as "it is free".
 struct ArticleHints {
     enum Use {
         /// The command claims the article. The daemon's answer names colleagues' similar locks.
@@ -20,6 +20,8 @@ struct ArticleHints {
     }
 
     private static let isDone = Atomic(false)
+    /// The result of the command's search, so that its check and its hints share one.
+    private static let searched = Mutex<[TypedArticle]?>(nil)
 
     let typed: [String]
     let home: HomeOption
@@ -31,26 +33,45 @@ struct ArticleHints {
         return !failure.isAboutOwnLock && ![.noDaemon, .usage, .output].contains(failure.status)
     }
 
+    /// Fails if an argument is only an id here, although a folder has a file of exactly that name.
+    /// The claim would succeed and protect nothing, even while a colleague holds the file.
+    func refuseMissedFile() async throws {
+        guard let article = try articles().first(where: { !$0.missedFiles.isEmpty }) else { return }
+        let missed = try await similar(to: article, among: locks())
+            .filter { article.missedFiles.contains($0.0) }
+        throw Failure(.usage, text(for: article, similar: missed))
+    }
+
     /// Prints a hint for each argument that is not the article which it resembles. Only a command's
     /// first call does anything.
     ///
     /// - Parameter answers: the locks that their warnings name are left out.
     func print(after answers: [LockAnswer] = []) async {
-        guard !Self.isDone.exchange(true, ordering: .relaxed), let location = try? home.location()
+        guard !Self.isDone.exchange(true, ordering: .relaxed), var articles = try? articles()
         else { return }
-        var articles = TypedArticle.among(typed, in: location, findsFiles: use != .needsOnlyLocks)
         if use == .claims || use == .needsOnlyFiles {
             articles.removeAll(where: \.similarFiles.isEmpty)
         }
-        guard !articles.isEmpty else { return }
-        let client = DaemonClient(socketPath: location.socket)
-        let locks = await within(CommandLimits.hintAnswer) { (try? await client.locks()) ?? [] }
+        guard !articles.isEmpty, let locks = try? await locks() else { return }
         let named = answers.flatMap { $0.similarLocks ?? [] }
         for article in articles {
-            let similar = similar(to: article, among: locks ?? []).filter { !named.contains($0.0) }
+            let similar = similar(to: article, among: locks).filter { !named.contains($0.0) }
             guard !similar.isEmpty else { continue }
             Output.error("byline: warning: \(text(for: article, similar: similar))")
         }
+    }
+
+    private func articles() throws -> [TypedArticle] {
+        if let known = Self.searched.withLock({ $0 }) { return known }
+        let found = TypedArticle.among(
+            typed, in: try home.location(), findsFiles: use != .needsOnlyLocks)
+        Self.searched.withLock { $0 = found }
+        return found
+    }
+
+    private func locks() async throws -> [Lock] {
+        let client = DaemonClient(socketPath: try home.location().socket)
+        return await within(CommandLimits.hintAnswer) { (try? await client.locks()) ?? [] } ?? []
     }
 
     /// Returns the articles that she may have meant, each with its holder; the held ones first.
@@ -81,7 +102,7 @@ struct ArticleHints {
         {
             command[index] = meant.quotedForShell
         }
-        let risk = use == .claims && !typed.isInFolder ? ", so this locks no file" : ""
+        let risk = use == .claims && !typed.isInFolder ? ", so a claim of it locks no file" : ""
         return "\(typed.id) is a different article from \(list)\(risk); for "
             + (similar.count == 1 ? "that one" : "the first")
             + ", run `\(command.joined(separator: " "))`"

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import FolderIdentity
 
 struct ClaimCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -122,6 +123,11 @@ struct ClaimCommand: AsyncParsableCommand {
 
     func run() async throws {
         let words = try await withoutDirectories()
+        try await hints.refuseMissedFile()
+        for file in TypedArticle.missingFiles(among: words) {
+            Output.keepWhole([file])
+            Output.error("byline: note: there is no file \(file) yet")
+        }
         guard more.isEmpty else { return try await claimAll(words) }
         let article = try argument.id(in: daemon.home)
         var request = claim.request

@@ -61,6 +61,7 @@ struct TakeCommand: AsyncParsableCommand {
 
     func run() async throws {
         let article = try argument.id(in: daemon.home)
+        try await hints.refuseMissedFile()
         let answer = try await daemon.home.ask { client in
             let answer = try await taken(article, through: client)
             return try await ArticleWait.settled(

@@ -78,7 +78,7 @@ import Testing
         #expect(tried.count >= 22, "\(tried)")
     }
 
-    @Test(arguments: [("regatta.md", ".."), ("regatta", "sport"), ("regatta.md", ".")])
+    @Test(arguments: [("regatta", ".."), ("regatta", "sport"), ("regatta.md", ".")])
     func `a claim that misses the file succeeds, and gives the command for it`(
         typed: String, directory: String
     ) async throws {
@@ -90,9 +90,26 @@ import Testing
     }
 
     @Test(arguments: [
+        "claim regatta.md", "claim weather sport/regatta.md", "take regatta.md",
+        "edit regatta.md -- true",
+    ])
+    func `outside its folder, a file's exact name is refused`(line: String) async throws {
+        let said = try await run(line)
+        #expect(said.status == 64 && said.errors.contains(regatta), "\(said)")
+        #expect(try await ada.client.locks().isEmpty)
+    }
+
+    @Test(arguments: [("'*.md'", "."), ("./new.md", "."), ("../new.md", "sport")])
+    func `a claim of a file that does not exist says so`(typed: String, directory: String)
+        async throws
+    {
+        let said = try await run("claim \(typed)", in: directory)
+        #expect(said.status == 0 && said.errors.contains("there is no file Articles/"), "\(said)")
+    }
+
+    @Test(arguments: [
         ("regatta.md", "sport"), ("sport/regatta.md", "."), ("Articles/sport/regatta.md", ".."),
-        ("weather", "."), ("news/regatta.md", ".."), ("./regatta.md", "."),
-        ("../regatta.md", "sport"),
+        ("weather", "."), ("news/regatta.md", ".."),
     ])
     func `the file itself and an unrelated id get no hint`(typed: String, directory: String)
         async throws
@@ -112,7 +129,7 @@ import Testing
 
     @Test(arguments: ["edit", "view"])
     func `a command does not inherit the connection of the hint`(verb: String) async throws {
-        let said = try await run("\(verb) regatta.md -- ls -l /proc/self/fd")
+        let said = try await run("\(verb) regatta -- ls -l /proc/self/fd")
         #expect(said.errors.contains(regatta) && said.output.contains("/dev/null"), "\(said)")
         #expect(!said.output.contains("socket:"), "\(said)")
     }
@@ -136,7 +153,9 @@ import Testing
         #expect(said.output.contains(regatta) == isListed, "\(said)")
     }
 
-    @Test(arguments: ["claim regatta.md", "claim regatta.md --wait", "edit regatta.md -- true"])
+    @Test(arguments: [
+        "claim regatta.md", "claim regatta", "claim regatta --wait", "edit regatta -- true",
+    ])
     func `a claim warns once of a colleague's lock`(line: String) async throws {
         try await grace.hold(regatta)
         await office.advance(by: .seconds(1))

@@ -20,6 +20,8 @@ extension FolderLimits {
     package static let streamPause = Duration.milliseconds(500)
     /// How often the watcher tries to take reads and writes up to the same moment.
     package static let catchUpRounds = 8
+    /// How long the ignore rules may take for one listing. The remaining files are not listed.
+    package static let filteredListing = Duration.seconds(5)
     /// The newest files of a folder that the board lists.
     package static let listedFiles = 200
     /// Conflict files of one folder that are followed.

@@ -88,7 +88,7 @@ extension LSPServer {
             let isShare =
                 settings?.entry(of: file.folder.root).map { $0.mode == .share }
                 ?? Mount(of: file.path).isOnNetwork
-            if !isShare, file.isSafeToRead, file.isLeftOut { return nil }
+            if !isShare, file.isSafeToRead, file.syncVerdict == .leftOut { return nil }
             let limits = settings?.versions
             var services = DocumentRunner.Services(
                 home: home, client: client, versions: VersionStore(in: home.state, limits: limits))

@@ -51,8 +51,7 @@ export function openVersions(
   const sheet = new Sheet(t("Earlier versions of {article}", { article: name }), { isWide: true });
   const restore = async (/** @type {Version} */ { revision }) => {
     const copy = await onDocument(article, "restore", { revision });
-    const file = words.shortName(copy.path);
-    const done = t("The version is beside the article, as {file}. The article has not changed.", { file });
+    const done = t("The version was restored as {file}. The article has not changed.", { file: copy.path });
     say(copy.private ? `${done} ${t("Only you can read it.")}` : done);
   };
   const deleteAll = async () => {
@@ -111,7 +110,7 @@ export function openVersions(
       sheet.fill(
         items.length
           ? [
-              paragraph(t("Restoring writes a copy beside the article, and changes nothing else."), "faint"),
+              paragraph(t("Restoring writes a new file, and does not change the article."), "faint"),
               make("ul", { class: "list" }, ...items),
               make("p", {}, button(t("Delete these versions"), askToDelete, { class: "quiet", "data-verb": "deletion" })),
             ]

@@ -52,9 +52,9 @@ import Testing
         #expect(try access(of: path) == expected && Files.text(of: path) == "A")
     }
 
-    private func restoreAfterDeletion(of article: String = "desk/a") throws -> String {
+    private func restoreAfterDeletion() throws -> String {
         try scratch.sh("rm -f desk/a.md")
-        return try store.restore(try #require(store.versions(of: article).last), beside: path)
+        return try store.restore(try #require(store.versions(of: "desk/a").last), beside: path)
     }
 
     @Test(arguments: [
@@ -94,12 +94,10 @@ import Testing
     func `another directory's group does not get a text`(isMoved: Bool) throws {
         try scratch.sh("chmod 660 desk/a.md")
         try store.keep(path, of: "desk/a", because: .saved)
-        if isMoved {
-            store.copyVersions(from: "desk/a", to: "sport/a")
-        } else {
-            try scratch.sh("rm -r desk")
-        }
-        #expect(try access(of: restoreAfterDeletion(of: isMoved ? "sport/a" : "desk/a")) == "0o600")
+        if isMoved { store.copyVersions(from: "desk/a", to: "sport/a") }
+        try scratch.sh("rm desk/a.md")
+        let version = try #require(store.versions(of: isMoved ? "sport/a" : "desk/a").last)
+        #expect(try access(of: store.restore(version, beside: path, isInPlace: isMoved)) == "0o600")
     }
 
     @Test func `a group that cannot be kept loses only its own entry of an ACL`() throws {

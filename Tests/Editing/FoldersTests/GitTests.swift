@@ -1,3 +1,4 @@
+import Documents
 import TestSupport
 import Testing
 
@@ -8,6 +9,18 @@ import Testing
     private let scratch: Scratch
     private var git: Git { Git(directory: scratch.root) }
     private var path: String { scratch.root + "/a.md" }
+
+    /// Returns the files with a verdict, on which a listing and single questions must agree.
+    private func files(_ verdict: SyncVerdict, among files: String...) -> [String] {
+        let folder = Folder(root: scratch.root, name: "Articles")
+        var rules = SyncRules(of: folder, isListing: true)
+        let listed = files.filter { rules.verdict(on: $0) == verdict }
+        let asked = files.filter {
+            FolderFile(folder: folder, relativePath: $0).syncVerdict == verdict
+        }
+        #expect(asked == listed)
+        return listed
+    }
 
     init() throws {
         scratch = try Scratch()
@@ -66,17 +79,17 @@ import Testing
             ("echo 'notes/' > .gitignore", ["notes/c.md"]),
             ("echo '*.md' > .gitignore", ["notes/c.md", "d.md"]),
             ("echo '*' > .gitignore; git rm -qr --cached .", []),
-            ("echo '*.md' > .gitignore; echo damaged > .git/index", []),
         ] as [(String, [String])])
     func `an untracked file that git ignores is private, if git carries the folder`(
         script: String, ignored: [String]
     ) throws {
         try scratch.sh("mkdir notes; touch notes/c.md d.md; " + script)
-        let folder = Folder(root: scratch.root, name: "Articles")
-        let files = ["a.md", "notes/c.md", "d.md"]
-        #expect(files.filter(folder.listLeftOutFiles()) == ignored)
-        #expect(
-            files.filter { FolderFile(folder: folder, relativePath: $0).isLeftOut } == ignored)
+        #expect(files(.leftOut, among: "a.md", "notes/c.md", "d.md") == ignored)
+    }
+
+    @Test(.timed) func `a file is unknown if git fails`() throws {
+        try scratch.sh("echo damaged > .git/index")
+        #expect(files(.unknown, among: "a.md") == ["a.md"])
     }
 
     @Test(.timed) func `a submodule's ignored files are not listed`() throws {
@@ -85,18 +98,12 @@ import Testing
             git init -q sub; cd sub; echo note.md > .gitignore; touch note.md c.md; git add .
             git -c user.name=a -c user.email=a@b commit -qm sub; cd ..; git add sub 2> /dev/null
             """)
-        let folder = Folder(root: scratch.root, name: "Articles")
-        #expect(
-            ["a.md", "sub/c.md", "sub/note.md"].filter(folder.listLeftOutFiles()) == ["sub/note.md"]
-        )
-        #expect(FolderFile(folder: folder, relativePath: "sub/note.md").isLeftOut)
+        #expect(files(.leftOut, among: "a.md", "sub/c.md", "sub/note.md") == ["sub/note.md"])
     }
 
     @Test(.timed) func `no query runs a monitor that the repository names`() throws {
         try scratch.sh("git config core.fsmonitor 'touch \(scratch.root)/ran;'; touch a.md")
-        let folder = Folder(root: scratch.root, name: "Articles")
-        #expect(!git.mayHaveOwnFilters && !folder.listLeftOutFiles()("a.md"))
-        #expect(!FolderFile(folder: folder, relativePath: "a.md").isLeftOut)
+        #expect(files(.carried, among: "a.md") == ["a.md"])
         _ = git.hasWritten(path)
         #expect(Files.isMissing(scratch.root + "/ran"))
         try scratch.sh("git status > /dev/null; test -e ran")
@@ -107,10 +114,16 @@ import Testing
         arguments: [
             "git config filter.x.clean cat", "git config lfs.extension.x.clean cat",
             "git config -f more filter.x.clean cat; git config include.path ../more",
-            "echo '[' >> .git/config",
+            "echo '[' >> .git/config", "git config log.diffMerges remerge",
+            "git config merge.x.driver true", "git config remote.a.url.b.uploadpack true",
         ])
-    func `a repository's own filters are found`(script: String) throws {
+    func `a setting that may name a program is found`(script: String) throws {
         try scratch.sh(script)
-        #expect(git.mayHaveOwnFilters)
+        #expect(!git.hasOnlyHarmlessSettings)
+    }
+
+    @Test(.timed) func `a fresh clone has only harmless settings`() throws {
+        try scratch.sh("git clone -q . clone; git -C clone checkout -q other")
+        #expect(Git(directory: scratch.root + "/clone").hasOnlyHarmlessSettings)
     }
 }

@@ -206,14 +206,17 @@ import Testing
         #expect(try FolderSettings.load(from: home).versions?.days == 14)
     }
 
-    @Test func `deleting an article's texts leaves them under no name`() throws {
+    @Test(arguments: [false, true])
+    func `deleting an article's texts leaves them under no name`(isWatched: Bool) throws {
         try save("other", of: "b")
         try save("secret", of: "b")
         try save("secret")
-        let present = try save("present")
+        try save("present")
         store.copyVersions(from: "a", to: "0000")
-        store.deleteTexts(of: "a", sparingCopyOf: present)
+        try store.deleteTexts(of: "a", isWatched: isWatched)
         #expect(store.versionsByArticle.joined().map(\.bytes) == [5] && texts(of: "b") == ["other"])
-        #expect(objects.count == 2 && objects.contains(present.digest))
+        #expect(objects.count == (isWatched ? 3 : 1))
+        store.takeDeletions().forEach(store.discard)
+        #expect(objects.count == 1 && store.takeDeletions().isEmpty)
     }
 }

@@ -179,12 +179,12 @@ package final class DocumentRunner {
         return gitAnswer?.isCheckedOut == true ? metadata : nil
     }
 
-    /// Git runs a repository's filters for this answer. Only a folder that she has added is trusted
-    /// with that, and not an archive that she has unpacked.
+    /// For this answer, git may run programs that the repository's settings name. Only a folder
+    /// that the user has added is trusted with that, and not an archive that was merely unpacked.
     var isCheckedOut: Bool {
         guard let git = Git.carrying(file.path) else { return false }
         let added = (try? FolderSettings.load(from: services.home))?.folders ?? []
-        guard added.contains(where: { $0.path == file.folder.root }) || !git.mayHaveOwnFilters
+        guard added.contains(where: { $0.path == file.folder.root }) || git.hasOnlyHarmlessSettings
         else { return false }
         return git.hasWritten(file.path)
     }

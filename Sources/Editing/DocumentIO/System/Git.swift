@@ -24,12 +24,37 @@ struct Git {
         return SyncTool.carrying(existing).map(\.kind) == [.git] ? Git(directory: existing) : nil
     }
 
-    /// Whether the repository's own settings may name a program that reads its files. No option
-    /// turns such a filter off.
-    var mayHaveOwnFilters: Bool {
-        run(["config", "--list", "--show-scope", "--name-only"], bytes: .max)?.contains {
-            $0.starts(with: /(local|worktree)\t(filter|lfs\.extension)\./)
-        } ?? true
+    /// Whether the repository's own settings are all known to name no program. Many settings make
+    /// git run one when it reads contents or history, and no option turns them all off.
+    var hasOnlyHarmlessSettings: Bool {
+        let harmless =
+            #/
+            core\.(repositoryformatversion|filemode|bare|logallrefupdates|ignorecase|symlinks)
+            | core\.(precomposeunicode|autocrlf|eol) | extensions\.(objectformat|refstorage)
+            | remote\..+\.(url|pushurl|fetch|tagopt) | branch\..+\.(remote|merge|rebase)
+            | submodule\.(active|.+\.active|.+\.url) | lfs\.repositoryformatversion
+            | user\.(name|email) | pull\.(rebase|ff) | push\.default
+            /#
+        let settings = run(["config", "--list", "--show-scope", "--name-only"], bytes: .max)
+        return settings?.allSatisfy { line in
+            let name = line.between("local\t", "") ?? line.between("worktree\t", "")
+            return name.map { $0.wholeMatch(of: harmless) != nil } ?? true
+        } ?? false
+    }
+
+    /// Returns whether git ignores a path, which need not exist; nil if git fails.
+    func ignores(_ path: String) -> Bool? {
+        run(["check-ignore", "--", path], successes: [0, 1]).map { !$0.isEmpty }
+    }
+
+    /// The absolute paths of the existing files and directories that git ignores; nil if it fails.
+    var ignoredPaths: Set<String>? {
+        let command = [
+            "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory",
+        ]
+        return run(command, separator: 0, bytes: .max).map { paths in
+            Set(paths.map { Path.join(directory, $0.between("", "/") ?? $0) })
+        }
     }
 
     /// Whether git has written the file as it is, in a checkout or in a merge.
@@ -73,9 +98,11 @@ struct Git {
     }
 
     /// The first lines of a command's output; nil if it fails or takes too long.
+    ///
+    /// - Parameter successes: the exit statuses that are no failure.
     func run(
         _ command: [String], within limit: Duration = FolderLimits.gitAnswer,
-        separator: UInt8 = UInt8(ascii: "\n"), bytes: Int = Int(PATH_MAX)
+        separator: UInt8 = UInt8(ascii: "\n"), bytes: Int = Int(PATH_MAX), successes: [Int32] = [0]
     ) -> [String]? {
         var ends: [Int32] = [-1, -1]
         guard
@@ -89,7 +116,7 @@ struct Git {
         if output == nil { kill(pid, SIGKILL) }
         var status: Int32 = 0
         while waitpid(pid, &status, 0) < 0, errno == EINTR {}
-        guard status == 0 else { return nil }
+        guard successes.contains(where: { status == $0 << 8 }) else { return nil }
         return output?.split(separator: separator).map { String(decoding: $0, as: UTF8.self) }
     }
 

@@ -24,6 +24,7 @@ public struct SyncTool: Hashable, Sendable {
     /// The rules that ignore all markers.
     public static let patterns = MarkerName.Kind.allCases.compactMap(\.naming.ignoreRule)
     package static let plantedKinds: Set<MarkerName.Kind> = [.libreOffice, .swap, .emacs]
+    static let nextcloudListName = ".sync-exclude.lst"
     private static let heading = "Markers of open documents, for Byline"
 
     /// The tools that carry an absolute, resolved directory.
@@ -79,29 +80,6 @@ public struct SyncTool: Hashable, Sendable {
             let patterns = nextcloudLists.flatMap { Self.lines(of: $0) ?? [] }
                 .map { $0.between("]", "") ?? $0 }
             return Set([.swap, .emacs].filter { Self.match(Self.samples(of: $0), patterns) })
-        }
-    }
-
-    /// Returns a test of whether Syncthing ignores an absolute path. `**`, braces and `(?i)` match
-    /// less than in Syncthing.
-    func listFilesIgnoredBySyncthing() -> (String) -> Bool {
-        let patterns = syncthingPatterns.map { $0.hasSuffix("/") ? $0 + "*" : $0 }
-        func matches(_ path: String) -> Bool {
-            let names = Path.components(of: path)
-            let tails = names.indices.map { names[$0...].joined(separator: "/") } + ["/" + path]
-            return tails.contains { tail in
-                patterns.contains { fnmatch($0, tail, FNM_PATHNAME) == 0 }
-            }
-        }
-        var directories: [String: Bool] = [:]
-        return { [root] path in
-            guard let path = Path.relative(path, to: root) else { return false }
-            return matches(path)
-                || Path.ancestors(from: path).dropFirst().dropLast().contains { directory in
-                    let isIgnored = directories[directory] ?? matches(directory)
-                    directories[directory] = isIgnored
-                    return isIgnored
-                }
         }
     }
 
@@ -199,7 +177,8 @@ public struct SyncTool: Hashable, Sendable {
             .split(whereSeparator: \.isNewline).map { String($0).trimmed }
     }
 
-    /// Syncthing's ignore patterns, up to the first `!` exception.
+    /// Syncthing's ignore patterns, up to the first `!` exception. `IgnoreList` cannot check the
+    /// rules for markers, because it doubts `.*.sw?` for a name that is not ASCII.
     private var syncthingPatterns: [String] {
         func rules(in file: String, depth: Int) -> [String] {
             (Self.lines(of: file) ?? []).flatMap { line -> [String] in
@@ -216,14 +195,19 @@ public struct SyncTool: Hashable, Sendable {
     /// The lists that Nextcloud's client applies here. The nearest one in a subdirectory replaces
     /// all others. The one at the top adds to the user's, or else to the system's.
     private var nextcloudLists: [String] {
-        let exists = { FileMetadata($0, followingLinks: true) != nil }
         let nested = Path.ancestors(from: directory).prefix { $0 != root }
-            .map { Path.join($0, ".sync-exclude.lst") }
-        if let nearest = nested.first(where: exists) { return [nearest] }
-        let settings = HomeLocation.userSettings()
-        let general = [settings, "/etc"].map { "\($0)/Nextcloud/sync-exclude.lst" }
-        return [Path.join(root, ".sync-exclude.lst")].filter(exists)
-            + general.filter(exists).prefix(1)
+            .map { Self.nextcloudLists(of: $0, isRoot: false) }
+        return nested.first { !$0.isEmpty } ?? Self.nextcloudLists(of: root, isRoot: true)
+    }
+
+    /// Returns the existing lists that begin to apply in a directory.
+    static func nextcloudLists(of directory: String, isRoot: Bool) -> [String] {
+        let exists = { FileMetadata($0, followingLinks: true) != nil }
+        let general = [HomeLocation.userSettings(), "/etc"].map {
+            "\($0)/Nextcloud/sync-exclude.lst"
+        }
+        return [Path.join(directory, nextcloudListName)].filter(exists)
+            + general.filter(exists).prefix(isRoot ? 1 : 0)
     }
 
     private var git: Git { Git(directory: directory) }
@@ -231,7 +215,7 @@ public struct SyncTool: Hashable, Sendable {
 
 extension SyncTool.Kind {
     /// Whether a file of this name marks the root of a tree that the tool syncs.
-    fileprivate func marksRoot(_ name: String) -> Bool {
+    func marksRoot(_ name: String) -> Bool {
         switch self {
         case .syncthing: name == ".stfolder"
         case .git: name == ".git"

@@ -1,5 +1,5 @@
 public import BylineClient
-package import Documents
+internal import Documents
 internal import Glibc
 
 extension VersionStore {
@@ -61,13 +61,27 @@ extension VersionStore {
     /// Deletes an article's texts under every name, because a renamed file takes its versions
     /// along.
     ///
-    /// - Parameter present: a text whose copy stays, so that the watcher can keep it again.
-    package func deleteTexts(of article: String, sparingCopyOf present: FileContent?) {
+    /// - Parameter isWatched: whether a watcher runs. It may still need one of the texts, to keep
+    ///   it when a file with that text is saved next. So it is left to discard the others.
+    package func deleteTexts(of article: String, isWatched: Bool) throws(FolderError) {
         let digests = Set(versions(of: article).map(\.digest))
+        if isWatched { try Files.makeDirectory(deletions) }
         for version in versionsByArticle.joined() where digests.contains(version.digest) {
             version.delete()
         }
-        for digest in digests where digest != present?.digest { unlink(Path.join(objects, digest)) }
+        for digest in digests {
+            if isWatched {
+                let note = Path.join(deletions, digest)
+                if Files.isMissing(note) { try Files.create(note, []) }
+            } else {
+                unlink(Path.join(objects, digest))
+            }
+        }
+    }
+
+    /// Returns the digests of the texts whose versions were deleted since the last call.
+    package func takeDeletions() -> [String] {
+        Files.names(in: deletions).filter { unlink(Path.join(deletions, $0)) == 0 }
     }
 
     private var neededRevisions: Set<String> {

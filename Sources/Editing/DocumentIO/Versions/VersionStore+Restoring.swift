@@ -8,9 +8,7 @@ extension VersionStore {
     public func restore(_ version: Version, beside document: String, isInPlace: Bool = true)
         throws(FolderError) -> String
     {
-        let (parent, name) = Path.split(document)
-        // The document's directory may have been deleted with it.
-        let directory = Path.ancestors(from: parent).first { FileMetadata($0) != nil } ?? parent
+        let (directory, name) = Path.split(document)
         let own =
             name.fileExtension.isEmpty ? "" : String(name.suffix(name.fileExtension.count + 1))
         let suffix = version.reason == .unsaved ? Self.openDocumentSuffix(of: version) ?? own : own
@@ -25,7 +23,7 @@ extension VersionStore {
         let present = Listings(on: mount).metadata(of: document)
         // A text that was private stays so, although its file has gone or has become public.
         let isPrivate = version.readers != .everybody && present?.isPrivate != true
-        let isForGroup = isPrivate && version.readers == .group && isInPlace && directory == parent
+        let isForGroup = isPrivate && version.readers == .group && isInPlace
         // On SMB, reading the document's ACL would open it.
         let copiesAccess = present != nil && !isPrivate && mount.isSafeToRead
         let forOwner = { (mode: UInt32) in mode & 0o666 | 0o600 }

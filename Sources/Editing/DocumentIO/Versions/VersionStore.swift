@@ -36,12 +36,15 @@ public struct VersionStore: Sendable {
 
     let objects: String
     private let articles: String
+    /// Has an empty file for each object that the watcher must discard once it does not need it.
+    let deletions: String
     let conflicts: ConflictStore
     package var limits: VersionLimits
 
     public init(in home: String, limits: VersionLimits? = nil) {
         objects = Path.join(home, "versions/objects")
         articles = Path.join(home, "versions/articles")
+        deletions = Path.join(home, "versions/deletions")
         conflicts = ConflictStore(in: home)
         self.limits = limits ?? VersionLimits()
     }

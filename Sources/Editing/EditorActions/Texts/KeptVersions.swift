@@ -64,12 +64,23 @@ package struct KeptVersions {
         }
     }
 
-    /// Writes a version beside the document or, without its folder, into the home directory.
+    /// The document's path, if a version may be written beside it. A restored copy has another
+    /// name, so ignore rules that keep the document private may not match it.
+    private var pathForRestoring: String? {
+        guard let path = documentPath, let folder,
+            FileMetadata(Path.split(path).directory) != nil,
+            let relative = Path.relative(path, to: folder.root)
+        else { return nil }
+        let file = FolderFile(folder: folder, relativePath: relative)
+        return !file.isSafeToRead || file.syncVerdict == .carried ? path : nil
+    }
+
+    /// Writes a version beside the document, or else into the user's home directory.
     package func restore(_ prefix: String) throws -> RestoredCopy {
         let version = try version(prefix)
         let directory = ProcessInfo.processInfo.environment["HOME"] ?? home.state
         let name = Path.split(givenPath ?? article).name
-        let document = documentPath
+        let document = pathForRestoring
         let path = try store.restore(
             version, beside: document ?? "\(directory)/\(name)", isInPlace: document != nil)
         let isPrivate = FileMetadata(path).map { $0.mode & 0o044 == 0 } ?? false
@@ -95,11 +106,7 @@ package struct KeptVersions {
     /// Deletes them, and their texts under every other name.
     package func delete() throws {
         try refuseIfNeeded()
-        let isWatched = SingleInstanceLock.isTaken(home: home)
-        let present = isWatched ? documentPath : nil
-        store.deleteTexts(
-            of: article,
-            sparingCopyOf: present.flatMap { VersionStore.content(of: $0, isIdle: false) })
+        try store.deleteTexts(of: article, isWatched: SingleInstanceLock.isTaken(home: home))
         VersionStore.pruneUnlessWatched(at: home)
     }
 

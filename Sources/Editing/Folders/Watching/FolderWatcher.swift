@@ -348,6 +348,7 @@ public final class FolderWatcher {
     private func prune() {
         let contents = Set(files.flatMap(\.document.contentsInUse))
         let inUse = contents.union(folders.values.flatMap(\.followed.copies))
+        context.copies.formUnion(context.versions.takeDeletions())
         context.copies.subtracting(inUse).forEach(context.versions.discard)
         context.copies.formIntersection(inUse)
         let pause = Duration.seconds(context.hasCopied || contents != sparedContents ? 5 : 3_600)

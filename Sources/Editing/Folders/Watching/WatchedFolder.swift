@@ -68,8 +68,12 @@ final class WatchedFolder {
 
     /// Returns a test for the documents that the board and guests may list.
     func makeListingFilter() -> (String) -> Bool {
-        let isIgnored = mode == .copy ? folder.listLeftOutFiles() : { _ in false }
-        return { FileName.original(ofConflict: Path.split($0).name) == nil && !isIgnored($0) }
+        var rules = mode == .copy ? SyncRules(of: folder, isListing: true) : nil
+        let end = ContinuousClock.now + FolderLimits.filteredListing
+        return { path in
+            FileName.original(ofConflict: Path.split(path).name) == nil && .now < end
+                && rules?.verdict(on: path) != .leftOut
+        }
     }
 
     /// One pass.
@@ -220,7 +224,8 @@ final class WatchedFolder {
                 reporters[path] = probe.process
                 continue
             }
-            if mode == .copy, FolderFile(folder: folder, relativePath: document).isLeftOut {
+            let file = FolderFile(folder: folder, relativePath: document)
+            if mode == .copy, file.syncVerdict == .leftOut {
                 ignoredMarkers.insert(path)
                 continue
             }

@@ -13,10 +13,13 @@ import Testing
     private let story = "Articles/story.md"
     private let office: TestOffice
     private let grace: TestDesk
+    /// By this, commands know that a watcher runs.
+    private let watcherLock: SingleInstanceLock?
 
     init() async throws {
         office = try await TestOffice("Ada", "Grace", hasRealDate: true)
         grace = try await TestDesk(office.grace, .copy)
+        watcherLock = try SingleInstanceLock(home: office.grace.home)
     }
 
     private func run(_ script: String, on desk: TestDesk? = nil) async throws {
@@ -165,6 +168,17 @@ import Testing
         try await office.grace.byline("versions Articles/read.md --delete --yes")
         await grace.finish()
         try grace.sh(search)
+    }
+
+    @Test(.enabled(if: seesReads, "needs fanotify"))
+    func `deleting the versions of a copy does not leave the original unprotected`() async throws {
+        try await run("cat story.md")
+        try await run("cp story.md copy.md; cat copy.md")
+        try await run("echo A copy. > copy.md")
+        try await office.grace.byline("versions Articles/copy.md --delete --yes", saying: "Deleted")
+        await office.watch(grace)
+        try await run("echo Something else. > story.md")
+        #expect(kept(on: grace).contains { $0.hasSuffix("One.") })
     }
 
     @Test(.enabled(if: seesReads, "needs fanotify"))

@@ -70,6 +70,24 @@ import Testing
         try await office.ada.byline("claim \(desk.root)/note.md", saying: "Articles/note.md")
     }
 
+    @Test(arguments: [
+        ("true", true), ("echo /sport/story.md >> .stignore", false), ("rm -r sport", false),
+        ("echo '#include gone' >> .stignore", false),
+    ])
+    func `a version is restored beside its file only if that is known to be synced`(
+        script: String, isBeside: Bool
+    ) async throws {
+        try desk.sh("mkdir sport; echo One. > sport/story.md")
+        let version = try #require(await edit("sport/story.md").last)
+        try desk.sh(script)
+        let said = try await office.ada.byline(
+            "restore Articles/sport/story.md \(version.revision)")
+        let path = String(try #require(said.split(whereSeparator: \.isWhitespace).last))
+        defer { try? desk.sh("rm '\(path)'") }
+        #expect(Files.text(of: path) == "The source is Mia.\n", "\(said)")
+        #expect(path.hasPrefix(desk.root + "/") == isBeside)
+    }
+
     @Test func `her home directory is refused as a folder`() async throws {
         try await office.ada.byline("folder add ~ --copy", exits: 1, saying: "your private files")
     }

@@ -7,8 +7,11 @@ struct RestoreCommand: ParsableCommand {
         abstract: "Write a kept version of a file beside it.",
         discussion: """
             The copy gets a new name, such as budget.restored-1a2b3c4d.odt. The document itself is \
-            never changed. If the folder is unavailable, the copy goes into your home directory. \
-            `byline versions` lists the kept versions.
+            never changed. `byline versions` lists the kept versions.
+
+            The copy goes into your home directory instead if the document's directory is gone or \
+            unavailable. It also goes there if your sync tool may ignore the document, so that a \
+            private text does not reach your colleagues under the new name.
 
             EXAMPLES
               byline restore budget.odt 1a2b3c4d

@@ -1,0 +1,106 @@
+package import Documents
+
+/// Asks the sync tools of a folder which of its files they carry to other machines.
+///
+/// It asks every Syncthing root above a file, and the nearest root of each other tool. It reads
+/// each directory and each list once, so create a new one for each task.
+package struct SyncRules {
+    /// One tool's answer for an absolute path.
+    private struct Judge {
+        let kind: SyncTool.Kind
+        let verdict: (String) -> SyncVerdict
+    }
+
+    private let folder: Folder
+    /// Whether many files are asked about. Git then lists all that it ignores at once, and so knows
+    /// only the files that exist now.
+    private let isListing: Bool
+    private var judges: [String: [Judge]] = [:]
+
+    package init(of folder: Folder, isListing: Bool) {
+        self.folder = folder
+        self.isListing = isListing
+    }
+
+    /// A file is carried if one tool carries it, or if there is no tool.
+    package mutating func verdict(on relativePath: String) -> SyncVerdict {
+        let path = folder.absolute(relativePath)
+        var result: SyncVerdict?
+        for judge in judges(in: Path.split(path).directory) {
+            let verdict = judge.verdict(path)
+            guard verdict != .carried else { return .carried }
+            if result != .unknown { result = verdict }
+        }
+        return result ?? .carried
+    }
+
+    private mutating func judges(in directory: String) -> [Judge] {
+        if let known = judges[directory] { return known }
+        var found: [Judge] = []
+        for ancestor in Path.ancestors(from: directory).reversed() {
+            found = judges[ancestor] ?? adding(judgesOf: ancestor, to: found)
+            judges[ancestor] = found
+        }
+        return found
+    }
+
+    private func adding(judgesOf directory: String, to outer: [Judge]) -> [Judge] {
+        let names = Files.names(in: directory)
+        var all = outer
+        for kind in SyncTool.Kind.allCases {
+            let isRoot = names.contains(where: kind.marksRoot)
+            let hasOwnList = kind == .nextcloud && names.contains(SyncTool.nextcloudListName)
+            guard isRoot || hasOwnList && outer.contains(where: { $0.kind == kind }),
+                let verdict = judge(kind, at: directory, isRoot: isRoot)
+            else { continue }
+            if kind != .syncthing { all.removeAll { $0.kind == kind } }
+            all.append(Judge(kind: kind, verdict: verdict))
+        }
+        return all
+    }
+
+    /// Returns nil for a tool that does not sync the folder at all. The folder then travels in
+    /// another way, so that tool's rules say nothing about it.
+    private func judge(_ kind: SyncTool.Kind, at directory: String, isRoot: Bool)
+        -> ((String) -> SyncVerdict)?
+    {
+        let read = { (path: String, limit: Int) in try? Files.read(path, limit: limit) }
+        let list: IgnoreList
+        switch kind {
+        case .dropbox: return { _ in .carried }
+        case .git: return gitJudge(at: directory)
+        case .syncthing:
+            let file = Path.join(directory, ".stignore")
+            guard FileMetadata(file) != nil else { return { _ in .carried } }
+            list = IgnoreList(stignore: file, read: read)
+        case .nextcloud:
+            let files = SyncTool.nextcloudLists(of: directory, isRoot: isRoot)
+            list = IgnoreList(nextcloudLists: files.map { read($0, IgnoreList.bytesLimit + 1) })
+        }
+        let verdict = { Path.relative($0, to: directory).map(list.verdict) ?? .carried }
+        return verdict(folder.root) == .leftOut ? nil : verdict
+    }
+
+    private func gitJudge(at repository: String) -> ((String) -> SyncVerdict)? {
+        let top = Path.relative(repository, to: folder.root) == nil ? folder.root : repository
+        let git = Git(directory: top)
+        guard let tracked = git.run(["ls-files", "--", ".", ":!\(Folder.nameFile)"]) else {
+            return { _ in .unknown }
+        }
+        // For example, a repository of dotfiles ignores everything else in the home directory.
+        guard !tracked.isEmpty else { return nil }
+        guard isListing else {
+            return { git.ignores($0).map { $0 ? .leftOut : .carried } ?? .unknown }
+        }
+        guard let ignored = git.ignoredPaths else { return { _ in .unknown } }
+        return { Path.ancestors(from: $0).contains(where: ignored.contains) ? .leftOut : .carried }
+    }
+}
+
+extension FolderFile {
+    /// Whether the file reaches other machines. Do not ask on SMB, where git would open files.
+    package var syncVerdict: SyncVerdict {
+        var rules = SyncRules(of: folder, isListing: false)
+        return rules.verdict(on: relativePath)
+    }
+}

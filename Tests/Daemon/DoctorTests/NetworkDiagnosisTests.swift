@@ -101,6 +101,18 @@ import Testing
         #expect(text.contains("containers") && !text.contains("VPN"))
     }
 
+    @Test func `two cards in one subnet are named only if no colleague answers`() throws {
+        let dock = NetworkMap.Network(interface: "eth1", address: "10.0.0.9", subnet: office.subnet)
+        let addDock = { (seen: inout Observations) in seen.lans.append(.init(network: dock)) }
+        let silent = Machine.colleague { $0.tcp = .silent }
+        let report = try diagnose(silent, change: addDock)
+        #expect(report.codes == ["dead-route"])
+        #expect(report.findings.first?.cause.contains("eth0 and eth1") == true)
+        #expect(try diagnose(.colleague(), change: addDock).codes == [])
+        #expect(
+            try diagnose(silent, .colleague("Bo"), change: addDock).codes == ["firewall-colleague"])
+    }
+
     @Test func `a laptop away from the office is not told to open its firewall`() throws {
         let grace = Machine.colleague {
             $0.switchOff()

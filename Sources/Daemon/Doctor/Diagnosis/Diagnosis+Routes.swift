@@ -56,6 +56,32 @@ extension Diagnosis {
         return nil
     }
 
+    /// Two network cards have the same subnet, and the one that the kernel prefers reaches nobody.
+    /// A dock and the Wi-Fi often share a subnet, which is no fault while both lead to the office.
+    var sharedSubnet: Finding? {
+        let answering = seen.machines.filter { [.open, .refused].contains($0.tcp) }.map(\.network)
+        let missed = machines(.firewall, .isolated, .deaf).filter {
+            !answering.contains($0.network)
+        }
+        guard let used = missed.first?.network, !used.subnet.contains(":"),
+            let other = seen.lans.map(\.network).first(where: {
+                $0.subnet == used.subnet && $0.interface != used.interface
+            })
+        else { return nil }
+        var finding = Finding(
+            .deadRoute, about: missed.map(\.name),
+            cause:
+                "The network cards \(used.interface) and \(other.interface) are both in the subnet "
+                + "\(used.subnet). Packets for \(missed.map(\.label).listed) leave by "
+                + "\(used.interface) and get no answer, so that card may be on another network "
+                + "with the same addresses.",
+            fix: "Disconnect \(used.interface), or give its network another subnet. Then run "
+                + "`byline doctor` again. To see the routes:", commands: ["ip route"])
+        finding.editorText = Language.current.t(
+            "This machine is on two networks that use the same addresses. Disconnect one of them.")
+        return finding
+    }
+
     var divertedRoute: Finding? {
         let diverted = machines(.diverted)
         let heard = diverted.filter(\.isOnLAN)

@@ -46,7 +46,7 @@ struct Diagnosis {
 
     private var network: [Finding] {
         if let cause = noNetwork ?? wrongInterface ?? deadRoute ?? divertedRoute { return [cause] }
-        if let cause = takenBeaconPort ?? firewallHere { return [cause] }
+        if let cause = takenBeaconPort ?? firewallHere ?? sharedSubnet { return [cause] }
         var all = colleagueFirewalls + otherSubnets + isolation + oneWay + multicastLoss
         all += mdns + silentColleagues
         if !all.hasProblem { all += unsynced }

@@ -415,7 +415,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       tags: [Documents and this machine]
-      summary: Writes a kept version beside the document, like `byline restore`. The document is not changed.
+      summary: Writes a kept version into a new file, like `byline restore`. The document is not changed.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [revision], properties: { revision: { $ref: '#/components/schemas/RevisionPrefix' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -1168,6 +1168,7 @@ components:
       required: [networks, used]
       properties:
         used: { type: boolean, description: 'False if known networks have no effect: under the policy quorum, or with the setting alone = false' }
+        colleagueNearby: { type: boolean, description: 'Whether a colleague is heard on this machine''s LAN. The user''s own machines do not count' }
         networks:
           type: array
           description: The current networks first

@@ -31,7 +31,7 @@ public enum Run {
     ) -> Outcome {
         var random = SplitMix64(seed: options.seed ^ 0x7275_6e)
         var options = options
-        options.knowsAddresses = Bool.random(using: &random)
+        options.knowsAddresses = Bool.random(using: &random) && !options.hasSites
         if options.isWorkingWeek || options.isWorkingYear {
             options.faults = .none
             options.hasHistory = true
@@ -89,9 +89,14 @@ public enum Run {
         let seed = simulation.options.seed
         runner.perform(
             .setup(.options),
-            [.flag(.routers, if: seed % 5 < 3), .flag(.forgetful, if: seed % 3 == 0)]
+            [
+                .flag(.routers, if: seed % 5 < 3 || options.hasSites),
+                .flag(.forgetful, if: seed % 3 == 0),
+            ]
                 + Script.words(for: options))
-        let count = options.nodes ?? Int.random(in: 3...8, using: &random)
+        let count =
+            options.hasSites
+            ? Sites.members : options.nodes ?? Int.random(in: 3...8, using: &random)
         runner.perform(.setup(.rates), FaultRates.drawn(options.faults, using: &random))
         // Membership changes matter more under `quorum`, so more members join late.
         let late = options.policy == .quorum ? 0...4 : 0...1
@@ -100,8 +105,10 @@ public enum Run {
             .setup(.found),
             [
                 .value(.members, Int64(known)), .value(.invited, Int64(count)),
-                .flag(.strict, if: seed % 7 == 0), .flag(.shared, if: seed % 11 < 4),
+                .flag(.strict, if: seed % 7 == 0),
+                .flag(.shared, if: seed % 11 < 4 && !options.hasSites),
             ])
+        let sites = options.hasSites ? Sites(runner, using: &random) : nil
         let editors = Editors(runner, seed: seed)
         let articles = editors.articles
         var workloads: [any Workload] = [editors]
@@ -109,16 +116,17 @@ public enum Run {
         if options.hasLines { workloads.append(WaitLineWorkload(runner, seed, articles)) }
         if options.hasWriters { workloads.append(Writers(runner, seed, articles)) }
         if options.hasAgents { workloads.append(AgentWorkload(runner, seed, articles)) }
-        for workload in workloads { simulation.hosts.forEach(workload.begin(on:)) }
+        let desks = simulation.hosts.filter { sites == nil || $0.index != Sites.hub }
+        for workload in workloads { desks.forEach(workload.begin(on:)) }
         simulation.watch(with: workloads.compactMap { $0 as? any Checker })
         if options.faults.contains(.identity) && Bool.random(using: &random) {
             runner.perform(.setup(.foreign))
         }
-        let nemesis = Nemesis(runner, seed: seed)
+        let nemesis = Nemesis(runner, seed: seed, sites: sites)
         nemesis.begin()
+        let lengths = sites == nil ? Run.lengths : [120]
         let seconds =
-            options.minutes.map { Int64($0 * 60) } ?? Run.lengths.randomElement(using: &random)
-            ?? 30
+            options.minutes.map { Int64($0 * 60) } ?? lengths.randomElement(using: &random) ?? 30
         if options.policy == .quorum { editors.scheduleJoins(within: max(1, seconds)) }
         simulation.run(.seconds(seconds))
         guard simulation.violation == nil else { return }
@@ -136,7 +144,7 @@ public enum Run {
             DurableFacts(), SavePermission(), LastRevisions(), Usefulness(), Liveness(),
             EffectOrder(), Revivals(), Winners(), MissedWrites(), ClaimState(),
             UnsavedLocks(), ReportedSaves(), Exclusivity(), AloneEvidence(), Removals(),
-            SameActions(), ColleaguesWork(), Forks(), Housemates(),
+            SameActions(), ColleaguesWork(), Forks(), Housemates(), LoneEditors(),
         ]
     }
 }

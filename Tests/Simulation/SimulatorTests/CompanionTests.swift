@@ -52,6 +52,39 @@ import Testing
         #expect(desk.connectivity == (site == .office ? .alone : .cutOff(.hubSilent)))
     }
 
+    @Test(arguments: [nil] + Desk.Companion.allCases)
+    func `a hub's goodbye cuts a remote site off`(companion: Desk.Companion?) {
+        let desk = Desk(at: .branch, beside: companion)
+        desk.cluster.stop(Desk.hub)
+        desk.cluster.run(.milliseconds(7_400))
+        #expect(desk.connectivity == .cutOff(.hubSilent))
+    }
+
+    @Test(arguments: Desk.Companion.allCases, [false, true])
+    func `a machine that only its companion hears is cut off`(
+        companion: Desk.Companion, isRestarted: Bool
+    ) {
+        let desk = Desk(at: .office, beside: companion)
+        for from in [Desk.ada, Desk.companion] {
+            for to in [Desk.cy, Desk.hub, Desk.dee] {
+                desk.cluster.simulation.connectivity.cut(from: from, to: to)
+            }
+        }
+        desk.cluster.simulation.connectivityChanged()
+        if isRestarted { desk.restartAda() } else { desk.cluster.run(.milliseconds(7_400)) }
+        for _ in 0..<150 {
+            #expect(desk.connectivity.cutOffReason != nil)
+            desk.cluster.run(.milliseconds(200))
+        }
+        #expect(desk.connectivity == .cutOff(.unheard))
+    }
+
+    @Test func `a machine with the editor's name does not make a network known`() {
+        let desk = Desk(at: .home, beside: .namesake)
+        desk.watch()
+        #expect(desk.connectivity == .connected && desk.ada.state.peers.knownNetworks.isEmpty)
+    }
+
     @Test func `a colleague's machine that is off is no hub`() {
         let desk = Desk(at: .branch, beside: nil)
         let ada = desk.ada.host
@@ -131,18 +164,17 @@ import Testing
 
     // MARK: Random days
 
-    /// What Ada has reason to doubt, from the events of the day alone.
+    /// What Ada has reason to doubt, from the events of the day and who is really working.
     private struct Doubts {
         var isMoveAnnounced = false
-        var hasHubSaidGoodbye = false
         /// Whether she has lost or lacked the way to the office while somebody may have been there.
         var mayColleaguesWork = false
 
         func forbidSaves(at desk: Desk) -> Bool {
             guard !desk.reachesColleague else { return false }
-            let hasRouter = desk.site == .branch || desk.site == .office && !desk.isCut
-            return isMoveAnnounced || desk.site != .office && !hasHubSaidGoodbye
-                || !hasRouter && mayColleaguesWork
+            let isColleagueWorking = [Desk.cy, Desk.dee].contains { desk.cluster[$0].isAlive }
+            let canNotice = desk.site != .office || mayColleaguesWork
+            return isMoveAnnounced || isColleagueWorking && canNotice
         }
     }
 
@@ -161,9 +193,7 @@ import Testing
         case .dee: toggle(Desk.dee)
         case .companion: if hasCompanion { toggle(Desk.companion) }
         case .powerCut: cluster.cutPower(Desk.dee)
-        case .hub:
-            if reached, cluster[Desk.hub].isAlive { doubts.hasHubSaidGoodbye = true }
-            toggle(Desk.hub)
+        case .hub: toggle(Desk.hub)
         case .cable:
             if reached { doubts.mayColleaguesWork = true }
             desk.setCut(!desk.isCut)
@@ -175,17 +205,15 @@ import Testing
             desk.ada.dispatch(.moveAnnounced(doubts.isMoveAnnounced))
         }
         cluster.run(.milliseconds(100))
-        guard desk.reachesColleague else { return }
-        doubts.mayColleaguesWork = false
-        if cluster[Desk.hub].isAlive { doubts.hasHubSaidGoodbye = false }
+        if desk.reachesColleague { doubts.mayColleaguesWork = false }
     }
 
     /// The same day is played with and without the companion, which must cost her no save.
-    @Test(arguments: Seeds.of(1...12))
+    @Test(arguments: Seeds.of(1...18))
     func `a companion neither hides a doubt nor causes one`(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         let site = Desk.Site.allCases[Int(seed % 3)]
-        let desk = Desk(at: site, beside: Desk.Companion.allCases[Int(seed % 2)], seed: seed)
+        let desk = Desk(at: site, beside: Desk.Companion.allCases[Int(seed / 3 % 3)], seed: seed)
         let lone = Desk(at: site, beside: nil, seed: seed)
         var doubts = Doubts()
         var loneDoubts = Doubts()

@@ -46,6 +46,11 @@ struct RunOptions: ParsableArguments {
     @Flag(name: .long, help: "Start with a newsroom just upgraded from storage format 1.")
     var upgraded = false
 
+    @Flag(
+        name: .long,
+        help: "Simulate a hub, a remote site and an editor with several daemons (advisory only).")
+    var sites = false
+
     @Flag(name: .long, help: "Simulate an ordinary week in a small office instead of faults.")
     var week = false
 
@@ -61,9 +66,14 @@ struct RunOptions: ParsableArguments {
     var hashes = false
 
     func validate() throws {
-        let workloads = [sessions, queue, writers, agents, history, upgraded, week, year]
+        let workloads = [sessions, queue, writers, agents, history, upgraded, sites, week, year]
         if mixed && (workloads.contains(true) || policy != .advisory) {
             throw ValidationError("--mixed cannot be combined with --policy or a workload")
+        }
+        if sites, policy != .advisory || upgraded || week || year || nodes != nil {
+            throw ValidationError(
+                "--sites cannot be combined with --policy quorum, --upgraded, --week, --year or "
+                    + "--nodes")
         }
         let hasFaultOptions =
             sessions || queue || writers || agents || minutes != nil || faultKinds != .all
@@ -98,6 +108,7 @@ struct RunOptions: ParsableArguments {
         options.hasAgents = agents
         options.hasHistory = history
         options.isUpgraded = upgraded
+        options.hasSites = sites
         options.isWorkingWeek = week
         options.isWorkingYear = year
         options.hashesEffects = hashes
@@ -118,6 +129,7 @@ struct RunOptions: ParsableArguments {
         case 9: options.hasHistory = true
         case 10: options.isUpgraded = true
         case 11: options.isWorkingWeek = true
+        case 12..<17: options.hasSites = options.policy == .advisory
         default: break
         }
     }
@@ -136,6 +148,7 @@ struct RunOptions: ParsableArguments {
         if week { words.append("--week") }
         if year { words.append("--year") }
         if upgraded { words.append("--upgraded") }
+        if sites { words.append("--sites") }
         if hashes { words.append("--hashes") }
         return words + ["--signatures", signatures.rawValue]
     }

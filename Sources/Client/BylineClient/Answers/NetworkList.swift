@@ -29,6 +29,8 @@ public struct NetworkList: Codable, Hashable, Sendable {
     public let networks: [Network]
     /// False if known networks have no effect: under the policy `quorum`, or with `alone = false`.
     public let used: Bool
+    /// Whether a colleague is heard on this machine's LAN. The user's own machines do not count.
+    public var colleagueNearby: Bool?
 
     /// Creates a list.
     public init(networks: [Network], used: Bool) {

@@ -55,6 +55,19 @@ struct DevicesCommand: AsyncParsableCommand {
             ]
         }
         try Output.table(["DEVICE", "EDITOR", "WHOSE"], rows)
+        if add != nil { try await warnOfHomeNetwork() }
+    }
+
+    /// If the two machines joined under different names, they have taken each other for colleagues,
+    /// and the network on which they met for the office. Only the user knows whether it is.
+    private func warnOfHomeNetwork() async throws {
+        let list = try await daemon.home.ask { try await $0.networks() }
+        let isKnown = list.used && list.networks.contains { $0.current && $0.known }
+        guard isKnown, list.colleagueNearby == false else { return }
+        try Output.lines([
+            "", "This network counts as the office, but no colleague is heard on it.",
+            "If this is not the office, run `byline networks forget` on both machines.",
+        ])
     }
 
     private static func describe(_ state: DeviceState) -> String {

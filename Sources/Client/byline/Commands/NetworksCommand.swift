@@ -9,7 +9,8 @@ struct NetworksCommand: ParsableCommand {
             On a known network you may save while you hear no colleague, even if you did not see \
             them leave. The first network on which your daemon meets a colleague is known at once. \
             A later one may be a phone's hotspot, so it is known after 4 hours with colleagues \
-            there, or when you trust it.
+            there, or when you trust it. Your own machines, which are linked to this one or have \
+            your editor name, do not count as colleagues.
 
             EXAMPLES
               byline networks

@@ -17,6 +17,7 @@ extension PeerLayer {
         MemberID
     > {
         if !isAtStake || !roster.hasPeers(of: member) { detector.verify() }
+        followRoster()
         detector.beginListening(roster)
         var recent: Set<MemberID> = []
         for seen in lastSeen where seen.member != member && roster.includes(seen.member) {
@@ -64,7 +65,10 @@ extension PeerLayer {
 
     // MARK: The roster
 
-    package mutating func followRoster() { detector.followRoster(roster) }
+    package mutating func followRoster() {
+        detector.followRoster(roster)
+        namesakes = People.namesakes(of: member, in: roster)
+    }
 
     /// Closes the links to keys that are no longer members, and discards their local state.
     /// Returns those keys.
@@ -94,10 +98,7 @@ extension PeerLayer {
     /// Records that this node has all entries that a peer has.
     package mutating func recordSync(with peer: MemberID) {
         monitor.recordSync(with: peer, at: moment)
-        // When colleagues return after a cut, a companion has missed as much as this node.
-        let isSecondHand =
-            detector.companions.contains(peer) && !detector.hearsNobody && !reliesOnCompanions
-        if !detector.ownSeats.contains(peer), !isSecondHand { detector.recordSync() }
+        if detector.isEvidence(peer) { detector.recordSync() }
     }
 
     /// Records that this member has no claim left that a sync would have to confirm.

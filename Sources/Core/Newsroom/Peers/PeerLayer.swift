@@ -18,6 +18,9 @@ public struct PeerLayer: Hashable, Sendable {
     var whereabouts = Whereabouts()
     /// The editor's other machines that have linked this one in return.
     var linkedMachines: [MemberID] = []
+    /// The other machines that have the editor's name. A name proves nothing, so it grants no right
+    /// to a lock. It only keeps these machines from counting as colleagues.
+    var namesakes: [MemberID] = []
     /// Whether a machine announces a move to a new newsroom that the editor has not dismissed.
     public package(set) var isMoveAnnounced = false
     /// The instances of this member's key, and the keys that are in use on two machines.

@@ -141,13 +141,7 @@ extension NewsroomState {
         let overdue = peers.beginChallenge()
         if !overdue.isEmpty { peers.challenge(overdue, beaconContent, &out) }
         peers.surveyNetworkIfDue(&out)
-        // Ignore the editor's own devices and the seats, which also meet on her home network.
-        let colleagues = peers.beginIdentification().filter {
-            !locking.claims.isSameEditor(member, $0.member) && !roster.isSeat($0.member)
-        }
-        for link in colleagues.prefix(NewsroomLimits.activeLinks) {
-            out.add(.identifyNetwork(link.endpoint))
-        }
+        peers.identifyNetworkIfDue(&out)
     }
 
     mutating func changeNetwork(_ out: inout Outbox) {

@@ -38,7 +38,8 @@ extension Diagnosis {
         if reason == "hubSilent" {
             let fix =
                 "Check the VPN or the tunnel, and that the hub runs. If it is gone for good, "
-                + "remove its address with `byline peers remove`."
+                + "remove its address with `byline peers remove`. If you are in the hub's own "
+                + "office, replace that address with the hub's LAN address."
             return [Finding(.cutOff, cause: cause, fix: fix)]
         }
         if reason == "behind" {
@@ -87,7 +88,8 @@ extension Diagnosis {
             .cutOff,
             cause: "Saves are refused, because no colleague is heard, and this network's "
                 + "router\(named) is unknown. Either this is not the office, or the office's "
-                + "router was replaced.",
+                + "router was replaced, or this machine has met no colleague here yet. Machines "
+                + "that are linked to this one or have your editor name do not count.",
             fix: "\(Self.remoteAdvice) Only if this is the office, trust its router:",
             commands: ["byline networks trust\(seen.home.option)"])
     }

@@ -54,6 +54,10 @@ extension NewsroomState {
                 current: current.contains(network),
                 remainingSeconds: remaining.map { Int($0.milliseconds / 1_000) })
         }
-        return NetworkList(networks: listed, used: peers.usesKnownNetworks)
+        var list = NetworkList(networks: listed, used: peers.usesKnownNetworks)
+        let listedAsOwn = locking.claims.linkedDevices(by: member)
+        list.colleagueNearby = peers.membersHere.subtracting(listedAsOwn)
+            .contains(where: peers.isColleagueOnLAN)
+        return list
     }
 }

@@ -164,7 +164,7 @@ extension Views {
             case nil: "this machine cannot reach any other member"
             case .blocked: "a firewall or VPN on this machine blocks the local network"
             case .unknownNetwork:
-                "this machine cannot reach any other member, and this network's router is unknown"
+                "this machine cannot reach any colleague, and this network's router is unknown"
             }
         }
     }
@@ -182,7 +182,7 @@ extension Views {
         case (.listening, _), (.syncing, _), (.awaitingGateway, _): "try again in a moment"
         case (.behind, _): "run `byline doctor` to find the cause"
         case (.colleaguesMoved, _): "ask a colleague. \(Self.moveSteps)"
-        case (.hubSilent, _): "save once the hub is back, or run `byline doctor`"
+        case (.hubSilent, _): "start the hub or repair the VPN, or run `byline doctor`"
         case (.noMajority, _): "save once more colleagues' daemons are running"
         case (_, .blocked): "allow LAN access in the VPN client, or run `byline doctor`"
         case (_, .unknownNetwork): "if \(Self.trustAdvice)"
@@ -193,7 +193,7 @@ extension Views {
     }
 
     private static let trustAdvice =
-        "you are in the office and its router was replaced, run `byline networks trust`"
+        "this is the office, run `byline networks trust`"
 
     private func remedy(_ reason: Newsroom.CutOffReason) -> String {
         switch reason {

@@ -19,11 +19,11 @@ extension HostPlace {
     }
 
     /// The same for a host name. It blocks while the name is resolved. A name server may be behind
-    /// the tunnel that has failed, so an unknown name is remote, unless it is one of mDNS.
+    /// the tunnel that has failed, so an unknown name is remote, even if it ends in `.local`.
     package init?(ofName name: String) {
         guard let address = try? SocketAddress.makeAddressResolvingHost(name, port: 0).ipAddress
         else {
-            self = name.hasSuffix(".local") ? .onLink : .remote
+            self = .remote
             return
         }
         self.init(ofAddress: address)

@@ -23,7 +23,7 @@ final class Housemates: Checker {
             simulation.options.policy == .advisory, host.trustsKnownNetworks, host.isHonest,
             case let housemates = simulation.hosts.filter({ $0.machine == host.machine }),
             housemates.count > 1, !housemates.contains(where: \.isTainted),
-            let state = host.process?.state, var run = runs[host.index]
+            let state = host.process?.state, state.membership.isActive, var run = runs[host.index]
         else { return }
         let now = simulation.now
         let colleagues = state.roster.orderedIDs.filter { !housemates.map(\.member).contains($0) }

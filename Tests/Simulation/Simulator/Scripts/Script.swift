@@ -57,7 +57,7 @@ public struct Script: Hashable, Sendable, CustomStringConvertible {
         [
             (.sessions, \.hasSessions), (.lines, \.hasLines), (.writers, \.hasWriters),
             (.agents, \.hasAgents), (.history, \.hasHistory), (.upgraded, \.isUpgraded),
-            (.addresses, \.knowsAddresses),
+            (.addresses, \.knowsAddresses), (.sites, \.hasSites),
         ]
     }
 }

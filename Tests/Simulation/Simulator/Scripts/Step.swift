@@ -23,16 +23,20 @@ struct Step: Hashable {
     enum Network: String {
         case heal, partition, cut, restore, isolate, relocate, hotspot, reject, multicast, replay,
             drop
+        /// `site n2 n3` puts machines at a site that reaches only the hub, until the recovery.
+        case site
     }
 
     enum Machine: String {
         /// `wake n0 late=8000` brings the network 8,000 ms after the wake, and with `moved` also a
         /// new address. `start` takes `late=` too. `dock` adds a second network card or removes it.
         case start, stop, crash, unplug, sleep, wake, clock, backup, rollback, clone, dock
+        /// `login n4 n2` makes n4 a second user's daemon on n2's machine.
+        case login
         case corrupt, forge, garbage
     }
 
-    enum Member: String { case join, invite, rekey, grant, remove }
+    enum Member: String { case join, invite, rekey, grant, remove, link }
 
     enum Editor: String {
         case claim, take, release, wait, unwait, ask, answer, give, emit
@@ -53,7 +57,7 @@ struct Step: Hashable {
 
     enum Flag: String {
         case quorum, sessions, lines, writers, agents, history, upgraded, addresses, routers
-        case forgetful, ed25519, strict, shared
+        case forgetful, ed25519, strict, shared, sites
         case divider = "|"
         case only, datagrams, streams, silent, remote, off, announced, moved
         case all, offline, lasting, resumes, now, back, note, declined, later, agent, exclusive

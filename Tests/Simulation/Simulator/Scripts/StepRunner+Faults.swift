@@ -12,6 +12,7 @@ extension StepRunner {
             simulation.connectivityChanged()
         case .isolate: for host in hosts { simulation.isolate(host) }
         case .relocate: for host in hosts { simulation.carryHome(host) }
+        case .site: simulation.moveToSite(hosts)
         case .hotspot: simulation.carry(hosts, to: "hotspot")
         case .reject:
             for host in hosts {
@@ -77,6 +78,7 @@ extension StepRunner {
         }
         switch verb {
         case .dock: simulation.toggleDock(of: host)
+        case .login: host.machine = hosts.last?.machine ?? host.machine
         case .start: simulation.start(host)
         case .stop: simulation.stop(host)
         case .crash: simulation.crash(host)

@@ -45,6 +45,7 @@ extension StepRunner {
         open.forEach(close)
         simulation.rates = .calm
         simulation.rates.isMulticastOn = hasMulticast
+        simulation.connectivity.site = []
         simulation.connectivity.heal()
         for host in simulation.hosts where host.isAsleep { simulation.wake(host) }
         for host in simulation.hosts {

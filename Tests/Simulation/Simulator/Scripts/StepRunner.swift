@@ -102,6 +102,7 @@ final class StepRunner {
         switch verb {
         case .grant: simulation.ask(.grant(other.member), admin)
         case .remove: simulation.ask(.remove(other.member), admin)
+        case .link: simulation.ask(.vouch(other.member, isOwn: true), admin)
         case .rekey: _ = simulation.rekey(other.member, by: admin, using: &random)
         // A leaked invite: two machines receive the same code.
         case .invite, .join: _ = simulation.invite(2, by: admin, using: &random) { .invite($0) }

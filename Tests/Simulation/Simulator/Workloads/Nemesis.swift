@@ -7,14 +7,29 @@ final class Nemesis {
     private var random: SplitMix64
     private let pause: Int64
     private var faults: [(Nemesis) -> () -> Void] = []
+    private let sites: Sites?
 
     private var simulation: Simulation { runner.simulation }
 
-    init(_ runner: StepRunner, seed: UInt64) {
+    init(_ runner: StepRunner, seed: UInt64, sites: Sites?) {
         self.runner = runner
+        self.sites = sites
         random = SplitMix64(seed: seed ^ 0x6e65_6d65)
-        pause = [500, 2_000, 6_000].randomElement(using: &random) ?? 2_000
+        // Whether a machine may save shows only after a fault has lasted for about ten seconds.
+        pause = sites == nil ? [500, 2_000, 6_000].randomElement(using: &random) ?? 2_000 : 8_000
         let kinds = simulation.options.faults
+        guard sites == nil else {
+            if kinds.contains(.network) {
+                faults += [Nemesis.cutDesk, Nemesis.muteDesk, Nemesis.heal, Nemesis.heal]
+            }
+            if kinds.contains(.process) {
+                faults += [
+                    Nemesis.stopHub, Nemesis.stop, Nemesis.stop, Nemesis.crash, Nemesis.cutPower,
+                    Nemesis.sleep, Nemesis.restart, Nemesis.restart, Nemesis.restart,
+                ]
+            }
+            return
+        }
         if kinds.contains(.network) {
             faults += [
                 Nemesis.partition, Nemesis.partition, Nemesis.cutRandomPaths, Nemesis.isolate,
@@ -110,6 +125,18 @@ final class Nemesis {
             [.host(host), .flag(.remote, if: kind == 0), .flag(.silent, if: kind == 1)])
     }
 
+    /// Cuts the tunnel to Ada's desk, or its cable.
+    private func cutDesk() {
+        runner.perform(.network(.partition), (sites?.desk ?? []).map(Step.Word.node))
+    }
+
+    /// Loses all that Ada's desk sends to the other machines, while it still hears them.
+    private func muteDesk() {
+        let desk = sites?.desk ?? []
+        let outgoing = paths.filter { desk.contains($0.from) && !desk.contains($0.to) }
+        runner.perform(.network(.cut), [.flag(.only)] + outgoing.map { .path($0, $1) })
+    }
+
     private func dropMulticast() { cutSome(.datagrams) }
 
     private func dropStreams() { cutSome(.streams) }
@@ -164,6 +191,8 @@ final class Nemesis {
     private func crash() { perform(.crash, someHost) }
 
     private func stop() { perform(.stop, someHost) }
+
+    private func stopHub() { perform(.stop, simulation.hosts[Sites.hub]) }
 
     private func cutPower() { perform(.unplug, someHost) }
 

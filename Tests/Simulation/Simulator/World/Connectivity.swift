@@ -15,6 +15,8 @@ struct Connectivity {
     private(set) var isAnyCut = false
     /// The routers of the machines that are not in the office.
     private var routers: [Int: String] = [:]
+    /// The machines at the second site. Its tunnel carries only TCP, and only to the hub.
+    var site: Set<Int> = []
     /// The firewalls that reject all packets of a machine.
     var firewalls: [Int: Firewall] = [:]
     /// When a path was last cut or restored, a machine slept or woke, or a link resumes.
@@ -43,7 +45,13 @@ struct Connectivity {
     /// Puts a machine behind another router than the office's.
     mutating func move(_ host: Int, behind router: String) { routers[host] = router }
 
-    func router(of host: Int) -> String { routers[host] ?? "office" }
+    func router(of host: Int) -> String {
+        routers[host] ?? (site.contains(host) ? "site" : "office")
+    }
+
+    private func isAcrossTunnel(_ one: Host, _ other: Host) -> Bool {
+        !site.isEmpty && site.contains(one.index) != site.contains(other.index)
+    }
 
     mutating func restore(from: Int, to: Int) {
         datagramsCut[from * count + to] = false
@@ -55,7 +63,7 @@ struct Connectivity {
     func isStable(_ now: Instant) -> Bool { now - lastChange > .seconds(4) }
 
     func carriesDatagrams(from: Host, to: Host) -> Bool {
-        from.isReachable && to.isReachable && !isRejected(from, to)
+        from.isReachable && to.isReachable && !isRejected(from, to) && !isAcrossTunnel(from, to)
             && (!isAnyCut || !datagramsCut[from.index * count + to.index])
     }
 
@@ -66,6 +74,9 @@ struct Connectivity {
     /// Returns whether TCP works between two machines, which requires both directions.
     func carriesStreams(_ one: Host, _ other: Host) -> Bool {
         guard one.isReachable && other.isReachable && !isRejected(one, other) else { return false }
+        if isAcrossTunnel(one, other), one.index != Sites.hub, other.index != Sites.hub {
+            return false
+        }
         return !isAnyCut
             || !(streamsCut[one.index * count + other.index]
                 || streamsCut[other.index * count + one.index])

@@ -28,6 +28,9 @@ public struct Options: Sendable {
     public var hasHistory = false
     /// Whether the first members joined under format 1. This changes the run of a seed.
     public var isUpgraded = false
+    /// Whether the newsroom has a hub, and an editor with several daemons who may work at another
+    /// site (`advisory` policy). This changes the run of a seed.
+    public var hasSites = false
     /// Whether to simulate an ordinary working week instead of injecting faults.
     public var isWorkingWeek = false
     /// Whether to simulate a year with staff turnover instead of injecting faults.

@@ -60,7 +60,8 @@ public final class Simulation {
     ///   newsroom for the options' policy.
     init(_ options: Options, founded: TestNewsroom? = nil) {
         self.options = options
-        self.founded = founded ?? (options.policy == .quorum ? TestNewsroom.quorum : .advisory)
+        let advisory = options.hasSites ? TestNewsroom.sites : .advisory
+        self.founded = founded ?? (options.policy == .quorum ? .quorum : advisory)
         bug = options.bug
         random = SplitMix64(seed: options.seed)
     }

@@ -24,9 +24,10 @@ final class TestNewsroom: Sendable {
     ///   - admins: The indices of the members that are invited as admins.
     ///   - hosts: The index of each seat's host.
     ///   - hub: The index of an always-on member.
+    ///   - namesakes: The index of the editor whose name each of these members has.
     init(
         members: Int, policy: LockPolicy, admins: Set<Int> = [], hosts: [Int: Int] = [:],
-        hub: Int? = nil, seed: UInt64 = 0
+        hub: Int? = nil, namesakes: [Int: Int] = [:], seed: UInt64 = 0
     ) {
         var random = SplitMix64(seed: seed ^ 0x6e65_7773)
         let identities = (0..<members).map { _ in Wire.Identity(using: &random) }
@@ -40,7 +41,8 @@ final class TestNewsroom: Sendable {
         for (place, code) in codes.enumerated() {
             facts += TestNewsroom.admission(
                 of: identities[place + 1],
-                as: TestNewsroom.names(place + 1, isAgent: place + 1 == hub),
+                as: TestNewsroom.names(
+                    place + 1, editor: namesakes[place + 1], isAgent: place + 1 == hub),
                 with: code, by: identities[0],
                 role: admins.contains(place + 1) ? .admin : .editor,
                 host: hosts[place + 1].map { identities[$0].member },
@@ -117,8 +119,10 @@ final class TestNewsroom: Sendable {
         return [invite, redemption, admission]
     }
 
-    static func names(_ index: Int, isAgent: Bool = false) -> Names {
-        Names(editor: text("Editor \(index)"), device: text("host-\(index)"), isAgent: isAgent)
+    static func names(_ index: Int, editor: Int? = nil, isAgent: Bool = false) -> Names {
+        Names(
+            editor: text("Editor \(editor ?? index)"), device: text("host-\(index)"),
+            isAgent: isAgent)
     }
 
     static func text(_ string: String) -> Text {
@@ -130,6 +134,8 @@ final class TestNewsroom: Sendable {
 
     static let advisory = TestNewsroom(members: most, policy: .advisory)
     static let quorum = TestNewsroom(members: most, policy: .quorum)
+    static let sites = TestNewsroom(
+        members: most, policy: .advisory, hub: Sites.hub, namesakes: [Sites.laptop: Sites.ada])
     /// A second newsroom on the same network.
     static let foreign = TestNewsroom(members: 2, policy: .advisory, seed: 1)
 

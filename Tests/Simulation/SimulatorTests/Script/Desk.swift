@@ -13,7 +13,7 @@ final class Desk {
         case home
     }
 
-    enum Companion: CaseIterable { case linkedLaptop, secondUser }
+    enum Companion: CaseIterable { case linkedLaptop, namesake, secondUser }
 
     static let cy = 0
     static let hub = 1
@@ -21,6 +21,8 @@ final class Desk {
     static let ada = 3
     static let companion = 4
     private static let newsroom = TestNewsroom(members: 5, policy: .advisory, hub: hub)
+    private static let withNamesake = TestNewsroom(
+        members: 5, policy: .advisory, hub: hub, namesakes: [companion: ada])
 
     let cluster: Cluster
     let site: Site
@@ -29,7 +31,8 @@ final class Desk {
     init(at site: Site, beside companion: Companion?, seed: UInt64 = 1) {
         self.site = site
         cluster = Cluster(
-            5, founded: Self.newsroom, seed: seed, isStarted: false, knowsAddresses: false)
+            5, founded: companion == .namesake ? Self.withNamesake : Self.newsroom, seed: seed,
+            isStarted: false, knowsAddresses: false)
         cluster.simulation.hasRouters = true
         for index in [Self.ada, Self.companion] {
             cluster[index].host.configuredPeers = [cluster[Self.hub].host.endpoint]

@@ -193,6 +193,15 @@ public struct People: Sendable {
         return editor ?? ifUnique(\.device) ?? digits(id)
     }
 
+    /// Returns the other machines whose editor has this member's name, compared without case.
+    package static func namesakes(of member: MemberID, in roster: Roster) -> [MemberID] {
+        func name(_ id: MemberID) -> String? {
+            roster.members[id].map { caseless("\($0.names.editor)") }
+        }
+        let own = name(member)
+        return roster.orderedIDs.filter { $0 != member && !roster.isSeat($0) && name($0) == own }
+    }
+
     /// Returns one form for all spellings of a name that differ in case, in any language: İpek and
     /// ipek, IŞIK and Işık, ΝΙΚΟΣ and νικος.
     private static func caseless(_ name: String) -> String {

@@ -6,6 +6,8 @@ struct Acknowledgements: Hashable, Sendable {
     /// When each peer last proved that it hears this node.
     private var times: [MemberID: Moment] = [:]
     private var newest = Moment.distantPast
+    /// The newest evidence from a companion, which counts only through `countCompanions`.
+    private var newestOfCompanions = Moment.distantPast
     /// Whether any peer has recently proved that it hears this node.
     private(set) var isHeard = false
     /// Whether a majority of the voters has done so (policy `quorum`).
@@ -24,6 +26,17 @@ struct Acknowledgements: Hashable, Sendable {
         if !isHeardByMajority { countValid = .distantPast }
         defer { isHeard = true }
         return !isHeard
+    }
+
+    mutating func recordCompanion(at time: Moment) {
+        newestOfCompanions = max(newestOfCompanions, time)
+    }
+
+    /// Counts the companions' evidence like a colleague's, unless it is older than `oldest`.
+    mutating func countCompanions(since oldest: Moment) {
+        guard newestOfCompanions >= oldest else { return }
+        newest = max(newest, newestOfCompanions)
+        isHeard = true
     }
 
     /// Stops counting a peer towards a majority, after it said goodbye or was removed.

@@ -17,8 +17,6 @@ package struct ConnectivityMonitor: Hashable, Sendable {
     private(set) var firstSyncs: [MemberID: Moment] = [:]
     /// When the last beacon arrived that echoes nothing known. Its sender may not hear this node.
     private var lastUnprovenBeacon = Moment.distantPast
-    /// Whether several peers fell silent together; nil while a peer is heard.
-    private(set) var suspectsPartition: Bool?
     /// When a colleague was first detected while the node was alone.
     private var firstContact: Moment?
 
@@ -57,7 +55,6 @@ package struct ConnectivityMonitor: Hashable, Sendable {
     mutating func changeNetwork(at now: Moment) {
         if interfaces.hasAddress { listeningSince = now }
         networks.reset(at: now)
-        suspectsPartition = nil
     }
 
     /// Returns whether it is too early to conclude anything from silence. A laptop's network comes
@@ -69,9 +66,8 @@ package struct ConnectivityMonitor: Hashable, Sendable {
         return awaitsNetwork || now - listeningSince < span
     }
 
-    mutating func recordContact(at time: Moment, isCompanion: Bool) {
-        suspectsPartition = nil
-        guard !isCompanion else { return }
+    /// Records a colleague's sign of life.
+    mutating func recordContact(at time: Moment) {
         interfaces.recordContact()
         lastHeard = max(lastHeard ?? time, time)
     }
@@ -89,9 +85,9 @@ package struct ConnectivityMonitor: Hashable, Sendable {
         lastHeard.map { $0 < max(oldest, networks.since) } ?? true
     }
 
-    /// Decides whether to suspect a partition, once no peer is heard.
-    mutating func assessSilence(of peers: [MemberID: Peer]) {
-        suspectsPartition = fellSilentTogether(peers)
+    /// Returns whether a colleague has been heard since `oldest`, and since the last start or wake.
+    func hasHeardColleague(since oldest: Moment) -> Bool {
+        lastHeard.map { $0 >= max(oldest, awakeSince) } ?? false
     }
 
     /// Colleagues leave one by one or say goodbye, whereas a network failure silences them

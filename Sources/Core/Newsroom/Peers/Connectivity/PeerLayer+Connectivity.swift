@@ -44,32 +44,18 @@ extension PeerLayer {
     /// Returns whether this node cannot tell if a member is still working on its articles.
     package func isOutOfReach(_ other: MemberID) -> Bool { isCutOff || isUnaccountedFor(other) }
 
-    /// Whether every peer is known to have left.
-    package var haveAllLeft: Bool { haveAllLeft(besides: []) }
-
-    /// Silence on a hotspot does not show that peers have left, because the silent ones may be
-    /// working in the office.
-    func haveAllLeft(besides ignored: Set<MemberID>) -> Bool {
-        guard detector.accountsForAll(roster, besides: ignored) else { return false }
-        return !monitor.networks.isOnProbation
-            || detector.peers.allSatisfy { $1.isDown || roster.isSeat($0) || ignored.contains($0) }
-    }
-
     // MARK: The state
 
     /// Evaluates the state. Returns nil if it stays as it is.
     ///
     /// - Parameter isBehind: whether this node has missed a write that it cannot fetch.
     package mutating func updateConnectivity(isBehind: Bool) -> FailureDetector.Changes? {
-        if detector.hearsNobody && monitor.suspectsPartition == nil {
-            monitor.assessSilence(of: detector.peers.filter { !roster.isSeat($0.key) })
-            if monitor.suspectsPartition == true { node.mark(.partitionSuspected) }
-        }
         var next = needsMajority ? quorumConnectivity() : advisoryConnectivity()
         if isBehind, !isSoleVoter, [.connected, .cutOff(.syncing)].contains(next) {
             node.mark(.behindWithoutLink)
             next = .cutOff(.behind)
         }
+        if next == .cutOff(.suspectedPartition) { node.mark(.partitionSuspected) }
         defer { if monitor.state != .connected { monitor.networks.pauseProbation() } }
         guard monitor.enter(next, at: moment) else { return nil }
         guard monitor.state == .alone else { return FailureDetector.Changes() }
@@ -105,35 +91,14 @@ extension PeerLayer {
             return isMoveAnnounced ? .cutOff(.colleaguesMoved) : .alone
         }
         if monitor.sleepAnnounced != nil { return .cutOff(.sleeping) }
-        if case .cutOff(let reason) = detector.companionRole { return .cutOff(reason) }
         guard detector.hearsNobody || detector.accountsForAll(roster) else {
             guard monitor.acknowledgements.isHeard else { return silentOr(.unheard) }
             return detector.isSynced ? .connected : .cutOff(.syncing)
         }
-        guard let reason = reasonNotAlone() else { return .alone }
+        guard let reason = reasonNotAlone else { return .alone }
         let isRecent = monitor.acknowledgements.isHeard && detector.isSynced
         return isRecent ? .connected : .cutOff(reason)
     }
-
-    /// Returns the reason why a node that hears nobody cannot conclude that it is alone, if any.
-    private func reasonNotAlone() -> CutOffReason? {
-        if isListening { return .listening }
-        if monitor.hasUnprovenBeacon(since: moment - roster.goneAfter) { return .unheard }
-        if let sign = signOfDistantColleagues { return sign }
-        if haveAllLeft { return nil }
-        let reason = networkCutOffReason
-        if reason == .hearsNobody { return .hearsNobody }
-        return monitor.suspectsPartition == true ? .suspectedPartition : reason
-    }
-
-    /// Why the network does not show that the office is empty; nil if it does.
-    var networkCutOffReason: CutOffReason? {
-        monitor.networks.cutOffReason(
-            lastHeard: monitor.lastHeard, companions: detector.companions, at: moment)
-    }
-
-    /// Whether this node has only just started, woken or got its network.
-    package var isListening: Bool { monitor.isListening(for: roster.goneAfter, at: moment) }
 
     // MARK: Being heard
 
@@ -144,6 +109,9 @@ extension PeerLayer {
         guard sent >= monitor.awakeSince, moment - time <= roster.goneAfter,
             !detector.ownSeats.contains(peer)
         else { return }
+        guard !detector.companions.contains(peer) else {
+            return monitor.acknowledgements.recordCompanion(at: time)
+        }
         // While no peer heard this node, none sent it the entries that it missed.
         if monitor.acknowledgements.record(peer, at: time) { detector.expectSync() }
     }
@@ -185,12 +153,17 @@ extension PeerLayer {
             before: isFallingSilent ? oldest - roster.beaconPeriod : oldest)
     }
 
-    /// Returns the links by which to identify the network, if that is due.
-    package mutating func beginIdentification() -> [Link] {
+    /// Looks up the network on which colleagues are connected, if that is due. The user's own
+    /// machines and guests do not count, because they also meet at home.
+    package mutating func identifyNetworkIfDue(_ out: inout Outbox) {
         guard monitor.state == .connected, !needsMajority,
             monitor.networks.beginIdentification(at: moment)
-        else { return [] }
-        return linkTable.greeted().compactMap { linkTable.links[$0] }
+        else { return }
+        let links = linkTable.greeted().compactMap { linkTable.links[$0] }
+            .filter { isColleagueOnLAN($0.member) }
+        for link in links.prefix(NewsroomLimits.activeLinks) {
+            out.add(.identifyNetwork(link.endpoint))
+        }
     }
 
     package mutating func surveyNetworkIfDue(_ out: inout Outbox) {
@@ -199,9 +172,7 @@ extension PeerLayer {
         }
         // Start while the peers are only quiet, so that the result is ready when they count as
         // gone.
-        let isNeeded =
-            monitor.isSilent(since: moment - roster.quietAfter)
-            && !haveAllLeft(besides: detector.companions.filter(detector.isHere))
+        let isNeeded = monitor.isSilent(since: moment - roster.quietAfter) && !haveAllColleaguesLeft
         if monitor.networks.beginSurvey(isNeeded: isNeeded, at: moment) { out.add(.surveyNetwork) }
     }
 

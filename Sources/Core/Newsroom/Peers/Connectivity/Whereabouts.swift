@@ -20,14 +20,13 @@ struct Whereabouts: Hashable, Sendable {
         hosts[host] = place
     }
 
-    /// Records that a member was heard from a host. Returns whether her place has changed.
+    /// Records where a member was heard. Returns whether the member's place has changed.
     ///
     /// Ada's laptop may be heard both on her LAN and through a VPN. The nearer way counts for as
     /// long as it works.
-    mutating func sight(_ member: MemberID, at host: String, now: Moment, lasting span: Span)
+    mutating func sight(_ member: MemberID, at place: HostPlace, now: Moment, lasting span: Span)
         -> Bool
     {
-        guard let place = hosts[host] else { return false }
         let before = members[member]
         if let before, before.place < place, now - before.at <= span { return false }
         members[member] = Sighting(place: place, at: now)

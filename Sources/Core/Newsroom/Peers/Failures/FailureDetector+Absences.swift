@@ -29,7 +29,7 @@ extension FailureDetector {
             if peer.goneSince == nil, !ownSeats.contains(other) {
                 isAnyExpected = true
                 isAllSilent = isAllSilent && silence > goneAfter
-                if peer.heard != nil, silence <= quietAfter, mayWitness(other) { hasWitness = true }
+                if peer.heard != nil, silence <= quietAfter, isEvidence(other) { hasWitness = true }
             }
             let isSettled = peer.status == .gone && peer.goneSince != nil
             if !isSettled && (peer.isDown || peer.isSuspect || silence > quietAfter) {
@@ -50,11 +50,6 @@ extension FailureDetector {
             }
         }
         if mayLapse { updateLapsed(roster, at: now, &changes) }
-    }
-
-    /// Returns whether hearing a member shows that this node would hear the absent ones too.
-    private func mayWitness(_ other: MemberID) -> Bool {
-        companionRole == .witnesses || !companions.contains(other)
     }
 
     /// Returns whether every other machine is known to have left, and the network has not changed

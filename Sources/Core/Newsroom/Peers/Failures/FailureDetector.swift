@@ -23,7 +23,9 @@ public struct FailureDetector: Hashable, Sendable {
     package private(set) var ownSeats: Set<MemberID> = []
     /// The peers that stay audible when the way to the colleagues fails.
     private(set) var companions: Set<MemberID> = []
-    private(set) var companionRole = CompanionRole.idle
+    /// Whether no colleague is heard and the node could count as alone, so that the companions
+    /// count like colleagues.
+    private(set) var reliesOnCompanions = false
     /// Whether no peer is heard that shows anything about the office, although some may be running.
     public private(set) var hearsNobody = false
     /// Whether the network has changed since a colleague was last heard. Members that had left may
@@ -149,13 +151,13 @@ public struct FailureDetector: Hashable, Sendable {
         if isColleague(other) {
             if hearsNobody { regainContact(isAtStake: isAtStake, at: now.monotonic, &changes) }
             hasNetworkChanged = false
+            reliesOnCompanions = false
         }
         let wasHere = watch.update(other) { peer in
             defer { peer.status = .here }
             peer.heard = max(peer.heard ?? heard, heard)
             peer.heardWall = now.wall
             peer.isDown = false
-            peer.hasSaidGoodbye = false
             peer.isSuspect = false
             peer.hasClosedLink = false
             peer.goneSince = nil
@@ -221,7 +223,6 @@ public struct FailureDetector: Hashable, Sendable {
         if saysGoodbye, isColleague(other) { hasNetworkChanged = false }
         watch.update(other) {
             $0.isDown = true
-            $0.hasSaidGoodbye = saysGoodbye
             $0.hasClosedLink = false
         }
         setGone(other, since: now, &changes)
@@ -291,16 +292,17 @@ public struct FailureDetector: Hashable, Sendable {
     mutating func setCompanions(_ members: Set<MemberID>) {
         guard members != companions else { return }
         companions = members
-        if members.isEmpty { companionRole = .idle }
+        if members.isEmpty { reliesOnCompanions = false }
         watch.scheduleScan()
     }
 
-    /// Loses contact while the companions are cut off too, and regains it when they are witnesses.
-    mutating func follow(_ role: CompanionRole, _ roster: Roster, at now: Moment) -> Changes {
+    /// Sets whether the companions count like colleagues. If they do, hearing one restores contact.
+    mutating func relyOnCompanions(_ relies: Bool, at now: Moment) -> Changes {
         var changes = Changes()
-        if exchange(&companionRole, with: role) != role { watch.scheduleScan(for: .judging) }
-        if case .cutOff = role { loseContact(roster, &changes) }
-        if role == .witnesses, hearsNobody, companions.contains(where: isHere) {
+        if exchange(&reliesOnCompanions, with: relies) != relies {
+            watch.scheduleScan(for: .judging)
+        }
+        if relies, hearsNobody, companions.contains(where: isHere) {
             hearsNobody = false
             listeningSince = now
             watch.scheduleScan()
@@ -323,7 +325,6 @@ public struct FailureDetector: Hashable, Sendable {
 
     /// Starts a run with no knowledge of the network or of which peers are present.
     mutating func beginListening(_ roster: Roster) {
-        followRoster(roster)
         hearsNobody = roster.hasPeers(of: member)
         hasNetworkChanged = hearsNobody
     }

@@ -29,8 +29,6 @@ public struct Peer: Hashable, Sendable {
     public internal(set) var goneSince: Moment?
     /// Whether it is known not to be running, because it said goodbye or is seen to have crashed.
     public internal(set) var isDown = false
-    /// Whether its last sign of life in this run was a goodbye.
-    var hasSaidGoodbye = false
     /// Since when its beacons have shown that this node lacks some of its entries, while there is
     /// no link to it. The linked peers may lack them too.
     var behindSince: Moment?
@@ -74,6 +72,16 @@ extension FailureDetector {
     /// Returns whether hearing a member shows that this node is in touch with the office.
     func isColleague(_ other: MemberID) -> Bool {
         !ownSeats.contains(other) && !companions.contains(other)
+    }
+
+    /// Returns whether a sync with a member shows that this node is up to date, and whether hearing
+    /// it shows that the silent members are absent.
+    ///
+    /// While a colleague is heard, a companion shows neither, because it may have missed as much as
+    /// this node. A sync with it counts while nobody else is heard, so that the first editor in the
+    /// office is connected as soon as the node has finished listening.
+    func isEvidence(_ other: MemberID) -> Bool {
+        companions.contains(other) ? reliesOnCompanions || hearsNobody : !ownSeats.contains(other)
     }
 
     package func isHere(_ other: MemberID) -> Bool {

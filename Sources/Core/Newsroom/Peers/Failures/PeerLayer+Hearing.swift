@@ -28,7 +28,7 @@ extension PeerLayer {
         let link = source.flatMap { linkTable.links[$0] }
         let isDirect = link?.member == beacon.member
         if let sender = isDirect ? link?.endpoint : endpoint {
-            sight(beacon.member, at: sender.host)
+            sight(beacon.member, at: sender.host, isForwarded: link?.isForwarded ?? false)
         }
         let heard = moment - ago
         let echoed = detector.echoes.newestOwnBeacon(
@@ -40,7 +40,7 @@ extension PeerLayer {
         case .unproven:
             // The beacon may be a replay, so dial the member: a link can prove it alive.
             node.drop(.unprovenBeacon)
-            if !beacon.isGoodbye, !detector.ownSeats.contains(beacon.member) {
+            if !beacon.isGoodbye, detector.isColleague(beacon.member) {
                 monitor.recordUnprovenBeacon(at: moment)
             }
             redial(beacon.member, &out)
@@ -128,9 +128,7 @@ extension PeerLayer {
     {
         let changes = detector.hear(other, at: heard, roster, isAtStake: isAtStake, now: now)
         let isArrival = changes.members.contains(other)
-        if !detector.ownSeats.contains(other) {
-            monitor.recordContact(at: heard, isCompanion: detector.companions.contains(other))
-        }
+        if detector.isColleague(other) { monitor.recordContact(at: heard) }
         if isArrival { format1Peers.remove(other) }
         return changes
     }

@@ -9,6 +9,9 @@ public struct Address: Hashable, Sendable {
     public internal(set) var isKept = false
     /// Whether the address is configured, or its member had a link there in this run.
     var isConfirmed = false
+    /// Whether the address is a forwarded port; nil until a dial has reached a member there in this
+    /// run.
+    var isForwarded: Bool?
     /// A number that is higher for an address that was learned, or had a link, more recently.
     var recency: Int
     /// The number of consecutive failed dials.
@@ -252,6 +255,10 @@ public struct AddressBook: Hashable, Sendable {
         nextDue = .distantPast
         addresses[endpoint]?.isDialling = false
         addresses[endpoint]?.nextDial = now + NewsroomLimits.dialPause
+    }
+
+    mutating func set(_ endpoint: Endpoint, isForwarded: Bool) {
+        addresses[endpoint]?.isForwarded = isForwarded
     }
 
     /// Records a failed dial. The backoff doubles, up to `most`.

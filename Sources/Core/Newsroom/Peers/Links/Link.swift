@@ -26,6 +26,11 @@ public struct Link: Hashable, Sendable {
     var expired: [Fact]?
     /// The generation of the newsroom key that was sent on this link.
     var handedKey: UInt32?
+
+    /// Whether the peer listens on another port than the one that this node dialled. The address
+    /// then belongs to a tunnel such as `ssh -L`, and says nothing about where the peer is.
+    var isForwarded: Bool { isDialled && hello.map { $0.port != endpoint.port } ?? false }
+
     /// Creates a link that has just come up.
     public init(member: MemberID, endpoint: Endpoint, isDialled: Bool, since: Moment) {
         self.member = member

@@ -104,6 +104,7 @@ public struct LinkTable: Hashable, Sendable {
     mutating func greet(_ id: LinkID, at now: Moment) -> [Record] {
         guard let link = links[id], let hello = link.hello else { return [] }
         links[id]?.isGreeted = true
+        if link.isDialled { addresses.set(link.endpoint, isForwarded: link.isForwarded) }
         let port = link.isDialled ? link.endpoint.port : hello.port
         return addresses.met(
             link.member, at: Endpoint(host: link.endpoint.host, port: port),

@@ -144,7 +144,7 @@ extension PeerLayer {
             roster.includes(link.member)
         else { return nil }
         let addressRecords = linkTable.greet(id, at: moment)
-        sight(link.member, at: link.endpoint.host)
+        sight(link.member, at: link.endpoint.host, isForwarded: link.isForwarded)
         membership.advanceClockOnGreeting(hello.lamport, from: link.member)
         takeRank()
         if !addressRecords.isEmpty { out.write(addressRecords) }

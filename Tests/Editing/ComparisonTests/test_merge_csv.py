@@ -35,6 +35,42 @@ class EncodingTests(MergeTestCase):
         for other in ("Ä\nb\n", "\ufeffA\nb\n", "A\nb\n".encode("utf-16")):
             self.assert_refused("a\nb\n", b"a\n\xe9\n", other, "line 2 of .* mix two encodings")
 
+    def test_windows_1252_is_not_mixed_with_mac_roman_or_dos(self):
+        table = edited(TABLE, ("„Fähre“", "Fähre"), ("€", "Euro"))
+        file = edited(table, ("Nord", "Münster")).encode("cp1252")
+        for encoding in ("mac-roman", "cp850"):
+            other = edited(table, LAST).encode(encoding)
+            for base in ("cp1252", encoding, "utf-8"):
+                self.assert_refused(table.encode(base), file, other, "“Süd”.* different encodings")
+
+    def test_one_word_or_sign_is_enough_to_tell_two_encodings_apart(self):
+        for word, misread in (("Münster", "MŸnster"), ("€", "Û")):
+            base = f"Ort;Stimmen\n{word};900\nWest;600\n"
+            sides = edited(base, FIRST).encode("cp1252"), edited(base, LAST).encode("mac-roman")
+            reason = self.merge(base, *sides).reason
+            self.assertIn(f"Ada's text has “{word}” where Grace's text has “{misread}”", reason)
+
+    def test_two_texts_in_mac_roman_merge(self):
+        texts = (edited(TABLE, *each) for each in ([FIRST], [LAST], [FIRST, LAST]))
+        *sides, expected = (text.encode("mac-roman") for text in texts)
+        self.assertEqual(self.merged(*windows(TABLE), *sides), expected)
+
+    def assert_merges_in_windows(self, base, edit):
+        texts = [edited(base, *each) for each in ([], [edit], [LAST], [edit, LAST])]
+        base, *sides, expected = windows(*texts)
+        self.assertEqual(self.merged(base, *sides), expected)
+        self.assertEqual(self.merged(base, *reversed(sides)), expected)
+
+    def test_the_only_accented_word_can_be_rewritten_or_deleted(self):
+        base = "Ort;Stimmen\r\nMünster;900\r\nNord;800\r\nWest;600\r\n"
+        for edit in (("Münster", "Köln"), ("Münster", "Muenster"), ("Münster", ""), ("Münster;900\r\n", "")):
+            self.assert_merges_in_windows(base, edit)
+
+    def test_a_corrected_accent_is_not_taken_for_another_encoding(self):
+        self.assert_merges_in_windows(edited(TABLE, ("Nord", "Müller")), ("Müller", "Möller"))
+        base = "Name;Stimmen\r\nMüller;900\r\nMöller;800\r\nWest;600\r\n"
+        self.assert_merges_in_windows(base, ("Müller", "Möller"))
+
     def test_a_typed_escape_never_becomes_a_byte(self):
         self.assert_refused("a\nb\n", b"a\n\xe9\n", "\\xe4\nb\n", "xe4” in .* could be mistaken")
         self.assertEqual(self.merged(b"a\nb\n\xe9\n", "a\nb\n", "\\xe4\nb\n"), b"\\xe4\nb\n")

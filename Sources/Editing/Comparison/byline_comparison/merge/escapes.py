@@ -5,6 +5,7 @@ Ada saves a table in Windows-1252. Its "ä" is merged as the escape \xe4, and th
 
 import itertools
 import re
+from collections import defaultdict
 from collections.abc import Sequence
 
 from byline_comparison.failure import Failure
@@ -12,6 +13,33 @@ from byline_comparison.formats.texts import Text, encoding_of
 from byline_comparison.languages import t
 
 ESCAPE = re.compile(r"\\x([89a-f][0-9a-f])")
+WORD = re.compile(rb"[A-Za-z\x80-\xff]+")
+ACCENT = re.compile(rb"[\x80-\xff]")
+
+
+def accented_words(data: bytes) -> dict[bytes, set[bytes]]:
+    """Groups the spellings by their other letters, as in "M?nster". A sign such as "€" is a word too."""
+    spellings = defaultdict(set)
+    for word in WORD.findall(data):
+        if not word.isascii():
+            spellings[ACCENT.sub(b"?", word)].add(word)
+    return spellings
+
+
+def check_accents(file: Text, other: Text) -> None:
+    """Refuses two texts that spell most of their common accented words with different bytes.
+
+    Windows-1252 and Mac Roman have no mark that tells them apart, but each has its own byte for "ü".
+    """
+    ours, theirs = accented_words(file.data), accented_words(other.data)
+    common = [word for word in ours if word in theirs]
+    differing = [word for word in common if ours[word].isdisjoint(theirs[word])]
+    if 2 * len(differing) <= len(common):
+        return
+    word, other_word = (min(side[differing[0]]).decode("cp1252", "replace") for side in (ours, theirs))
+    raise Failure(t(
+        "{label} has “{word}” where {other} has “{other_word}”, so they seem to have different encodings",
+        {"label": file.label, "word": word, "other": other.label, "other_word": other_word}))
 
 
 def check_escapes(texts: Sequence[Text]) -> None:
@@ -29,6 +57,8 @@ def check_escapes(texts: Sequence[Text]) -> None:
                 raise Failure(t(
                     "line {line} of {label} is not UTF-8, and “{code}” in {other} could be mistaken "
                     "for one of its bytes", {**values, "code": typed[0], "other": text.label}))
+    if all(side.escaped_line for side in texts[1:]):
+        check_accents(*texts[1:])
 
 
 def unescaped(data: bytes) -> bytes:

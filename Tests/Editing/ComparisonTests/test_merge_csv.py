@@ -101,6 +101,25 @@ class LineBreakTests(MergeTestCase):
     def test_a_new_break_is_not_taken_for_the_end_of_a_row(self):
         self.assert_merges(TABLE, FIRST, ("offen", '"noch\noffen"'))
 
+    def test_a_program_may_convert_the_line_ends_inside_cells(self):
+        base = edited(TABLE, ("spät", '"erst\nspät"'), ("offen", '"noch\n\noffen"'))
+        edits = ((FIRST, LAST), (("800", "850"), ("erst", "sehr")), (("noch", "ganz"), FIRST))
+        for end in ("\n", "\r\n", "\r"):
+            def converted(text, end=end):
+                return edited(text, ("\r\n", "\n"), ("\n", end))
+
+            for ours, theirs in edits:
+                sides = edited(base, ours), converted(edited(base, theirs))
+                expected = edited(base, ours, theirs)
+                self.assertEqual(self.merged(base, *sides).decode(), expected)
+                self.assertEqual(self.merged(base, *reversed(sides)).decode(), converted(expected))
+
+    def test_unchanged_rows_keep_their_bytes_and_others_get_the_usual_line_end_for_cells(self):
+        base = edited(TABLE, ("spät", '"erst\r\nsehr\r\nspät"'), ("5 €", '"5\n€"'))
+        other = edited(base, ("\r", ""), ("offen", '"noch\noffen"'))
+        merged = self.merged(base, edited(base, FIRST), other)
+        self.assertEqual(merged.decode(), edited(base, FIRST, ("offen", '"noch\r\noffen"')))
+
     def test_a_sentence_in_a_cell_has_one_editor(self):
         base = edited(TABLE, ("spät", '"Das Gericht fand, dass\nBerg gelogen hat."'))
         self.assert_refused(base, base.replace("fand", "fand nicht"), base.replace("gelogen", "nie gelogen"))

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from byline_comparison.formats.delimited import Tables, split_row
 from byline_comparison.formats.plain import plain_outline, split_blocks, split_lines
 from byline_comparison.formats.sentences import words
-from byline_comparison.formats.texts import Text, decode
+from byline_comparison.formats.texts import LINE_END, Text, decode
 from byline_comparison.merge.diff3 import Overlap, combine
 from byline_comparison.merge.edits import applied, edits_in_place, find_edits
 from byline_comparison.merge.escapes import check_escapes, legible, unescaped
@@ -34,7 +34,8 @@ def merge_line(tables: list[Tables], *versions: str) -> str:
 
 
 def normalized(text: str) -> str:
-    return "".join(f"{line}\n" for line in split_lines(text))
+    """Ends every line with LF, also inside a quoted cell. `in_form_of` restores the file's line ends."""
+    return "".join(f"{line}\n" for line in split_lines(LINE_END.sub("\n", text)))
 
 
 def with_shared_edits(base: str, file: str, other: str) -> str:

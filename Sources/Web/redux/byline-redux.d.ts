@@ -262,15 +262,21 @@ export const matchers: {
  * Byline never edits an action. Without `share`, it is sent whole, or it fails if it has a plain credential. A `Map` or
  * a `Set` arrives as `{}`. Each gives one warning in the console. A plain credential is:
  * - a string whose key ends in token, secret, password, passwd, password hash, credential, authorization, cookie, jwt,
- *   or API, private, secret or access key. A key with a hyphen counts only if it is like `X-Api-Key` or `access-token`;
+ *   or API, private, secret or access key. A key with a hyphen counts only if it begins with `x-`, or if it has two
+ *   words and the first is access, api, auth, client, csrf, proxy, refresh, session or set;
+ * - an object or an array whose whole key is `token`, `tokens`, `credential`, `credentials`, `password`, `cookies` or
+ *   `set-cookie`, in any letter case;
  * - a string that is a JWT, or `Bearer` and a token;
  * - an object with `method` and `headers`, such as the request in an HTTP client's error.
  *
- * **Any other secret is sent:** under another key or a plural, in an array or object under such a key, or inside a URL.
+ * **Any other secret is sent:** for example under another key, as a string under a plural, or inside a URL.
  *
  * `share` returns the payload that every store gets, including this one; for a flat action, its fields. That is sent
- * unchecked. Of the rest of the action, only the type stays, and `error` as true. For a thunk, `share` is called with
- * each of its actions.
+ * unchecked. Of the rest of the action, only the type stays, and `error` as true.
+ *
+ * For a thunk, `share` is called with each action that has a payload or flat fields. Others are sent without a call.
+ * An action of `createAsyncThunk` also keeps its `meta`, so colleagues get the thunk's argument as `meta.arg`. If that
+ * `meta` has a plain credential, the action fails.
  */
 export function emitAction<Creator extends (...values: any[]) => any>(
   actionCreator: Creator, share?: (action: any) => unknown): Creator;

@@ -1,7 +1,7 @@
 // Action creators and matchers.
 
 import { isObject } from "./details.js";
-import { sharedPart } from "./sharing.js";
+import { credentialIn, sharedPart, skippingEmptyActions } from "./sharing.js";
 
 /** @import { EditingDetails, Locking, Revision } from "../byline-redux.js" */
 
@@ -118,9 +118,11 @@ export function emitAction(actionCreator, share) {
 function markForEmission(action, share) {
   if (typeof action === "function") {
     return (/** @type {(action: any) => any} */ dispatch, /** @type {any[]} */ ...rest) =>
-      action((/** @type {any} */ inner) => dispatch(markForEmission(inner, share)), ...rest);
+      action((/** @type {any} */ inner) => dispatch(markForEmission(inner, skippingEmptyActions(share))), ...rest);
   }
   const shared = sharedPart(action, share);
-  const isShared = share !== undefined || action.meta?.byline?.isShared;
-  return { ...shared, meta: { ...shared.meta, byline: { emit: true, ...(isShared && { isShared }) } } };
+  // The reducers and matchers of a `createAsyncThunk` need its meta. `share` has not chosen that, so it is checked.
+  const thunkMeta = action.meta?.requestId && action.meta.requestStatus ? action.meta : {};
+  const isShared = (share !== undefined || action.meta?.byline?.isShared) && !credentialIn(thunkMeta);
+  return { ...shared, meta: { ...shared.meta, ...thunkMeta, byline: { emit: true, ...(isShared && { isShared }) } } };
 }

@@ -8,15 +8,21 @@ const credentialKey =
   /(token|secret|password(hash)?|passwd|credential|authorization|cookie|jwt|(api|private|secret|access)key)$/i;
 
 /** Other keys with a hyphen are more often the ids of articles than the names of headers. */
-const headerKey = /^(x-.*|(access|api|auth|csrf|proxy|set)-[^-]*)$/i;
+const headerKey = /^(x-.*|(access|api|auth|client|csrf|proxy|refresh|session|set)-[^-]*)$/i;
+
+/** An object or an array counts only under one of these whole keys. Under `secret`, it is often a record. */
+const collectionKey = /^(tokens?|credentials?|password|cookies|set-cookie)$/i;
 
 /** A JWT, or the value of an Authorization header. */
 const credentialText = /^(eyJ[\w-]+\.[\w-]+\.[\w-]*|[Bb]earer [\w.~+/=-]{20,})$/;
 
 /** @type {(key: string, value: unknown) => boolean} */
 function isCredential(key, value) {
-  // An HTTP client's error has its whole request.
-  if (isObject(value)) return "method" in value && "headers" in value;
+  if (isObject(value)) {
+    // An HTTP client's error has its whole request.
+    const isRequest = "method" in value && "headers" in value;
+    return isRequest || collectionKey.test(key);
+  }
   if (typeof value !== "string" || value === "") return false;
   const mayNameCredential = !key.includes("-") || headerKey.test(key);
   return credentialText.test(value) || mayNameCredential && credentialKey.test(key.replace(/[-_ ]/g, ""));

@@ -25,6 +25,10 @@ import { packAction, unmarked, unpackAction } from "./sharing.js";
  * @property {boolean} [isEvent] whether it carries a socket's event
  */
 
+/** @type {(path: string) => string} */
+const adviceFor = (path) => (/^meta\.arg(\.|$)/.test(path)
+  ? "leave it out of the thunk's argument" : "choose what they get with emitAction(creator, share)");
+
 export class Emitter {
   /** @type {Outgoing[]} */
   #outbox = [];
@@ -121,8 +125,7 @@ export class Emitter {
         this.#warnOnce(collectionWarning(action));
         this.#outbox.push({ ...outgoing, body: packAction(json) });
       } else {
-        const advice = isEvent ? "leave it out, or add the event to the rule ignore"
-          : "choose what they get with emitAction(creator, share)";
+        const advice = isEvent ? "leave it out, or add the event to the rule ignore" : adviceFor(credential);
         const text = `its ${credential} looks like a credential, which every colleague could read and keep; ${advice}`;
         // An optimistic action seems to have been sent. A socket reports its failures itself.
         if (!isEvent) this.#warnOnce(`${action.type} was not sent: ${text}`);

@@ -47,6 +47,15 @@ export function sharedPart(action, share) {
 }
 
 /**
+ * Adapts `share` to all actions of a thunk. Some have nothing to select from, such as Redux Toolkit's `pending`.
+ * @type {(share: Locking["share"]) => Locking["share"]}
+ */
+export const skippingEmptyActions = (share) => share && ((action) => {
+  const dataKeys = Object.keys(action).filter((key) => !["type", "meta", "error"].includes(key));
+  return dataKeys.some((key) => action[key] !== undefined) ? share(action) : undefined;
+});
+
+/**
  * The context of a start's claim. One without a payload still replaces that of another tab.
  * @param {any} action
  * @param {Locking["share"]} share
@@ -58,7 +67,7 @@ export function contextOf(action, share, warn) {
   try {
     const { payload, ...fields } = sharedPart(unmarked(action), share);
     delete fields.type;
-    const credential = credentialInStart({ payload }) ?? credentialInStart(fields);
+    const credential = credentialIn({ payload }) ?? credentialIn(fields);
     const finding = `the start action's ${credential} looks like a credential`;
     if (credential && !share && !action.meta?.byline?.isShared) {
       warn(`${finding}, so stores get the default payload; choose what they get with the option share`);
@@ -82,10 +91,10 @@ export function contextOf(action, share, warn) {
 }
 
 /**
- * A part that cannot be written as JSON is not sent, and `fitContext` says why.
+ * A part that cannot be written as JSON is not sent, and the sender says why.
  * @param {object} part
  */
-function credentialInStart(part) {
+export function credentialIn(part) {
   try {
     return findCredential(asJSON(part).value);
   } catch {

@@ -48,7 +48,11 @@ const underKey = (key) => [key, { [key]: "s3cret" }];
 const logins = [
   ...["token", "access_token", "_token_", "clientSecret", "PASSWORD", "passwd", "passwordHash", "Authorization", "cookie",
     "userJWT", "API key", "private_key", "secretKey", "AWS_ACCESS_KEY", "nextPageToken", "X-Api-Key", "x-amz-security-token",
-    "access-token", "api-key", "auth-token", "CSRF-Token", "Proxy-Authorization", "Set-Cookie"].map(underKey),
+    "access-token", "api-key", "auth-token", "CSRF-Token", "Proxy-Authorization", "Set-Cookie", "refresh-token",
+    "client-secret", "session-token"].map(underKey),
+  ...["token", "tokens", "Credentials", "credential", "password", "cookies", "set-cookie"].flatMap((key) => [
+    [key, { [key]: { access: "s3cret", refresh: "s3cret" } }], [`user.${key}`, { user: { [key]: ["s3cret"] } }],
+  ]),
   ["__raw", { __raw: jwt }],
   ["list.1", { list: ["Ada", `Bearer s3cret${"x".repeat(14)}`] }],
   ["model.token", { model: { toJSON: () => ({ token: "s3cret" }) } }],
@@ -57,7 +61,8 @@ const logins = [
 ];
 
 const ordinary = {
-  "state-secrets": { title: "A" }, "state-secret": "B", "access-to-the-secret": "C", "best-cookie": "D", tokens: ["a", "b"],
+  "state-secrets": { title: "A" }, "state-secret": "B", "access-to-the-secret": "C", "best-cookie": "D",
+  "client-name": "E", "session-of-the-secret": "F", designTokens: ["a", "b"], tokens: 12, credentials: null,
   cookies: "chocolate", secret: { isKept: true }, token: 7, password: "", cookie: null, secretary: "Linus", tokenCount: "12",
   headline: "Bearer of bad news", text: `The token ${jwt.slice(0, 20)} has leaked`, recipe: { method: "bake" },
 };
@@ -113,6 +118,39 @@ test("share selects the fields of a flat action, applies to a thunk's actions, a
   const thunk = emitAction(() => (dispatch) => dispatch({ type: "said", payload: { id: 1, jwt }, error: { jwt } }),
     ({ payload }) => payload.id);
   assert.deepEqual((await send(thunk())).theirs, { type: "said", payload: 1, error: true });
+});
+
+/** An action in the form that Redux Toolkit's `createAsyncThunk` gives it. */
+const asyncAction = (requestStatus, arg, fields) =>
+  ({ type: "said", payload: undefined, meta: { arg, requestId: "V1StGXR8", requestStatus }, ...fields });
+
+const sharingID = (action) => emitAction(() => (dispatch) => dispatch(action), ({ payload }) => payload.id)();
+
+test("share keeps the meta of an async thunk's action", async () => {
+  const action = asyncAction("fulfilled", "budget", { payload: { id: 1, jwt } });
+  const { hers, theirs } = await send(sharingID(action));
+  assert.deepEqual([hers, theirs], Array(2).fill({ type: "said", payload: 1, meta: action.meta }));
+});
+
+test("a thunk's action without a payload is sent without a call of share", async () => {
+  for (const [action, error] of [
+    [asyncAction("pending", "budget")], [asyncAction("rejected", "budget", { error: { message: "s3cret" } }), true],
+    [{ type: "said" }],
+  ]) {
+    const { theirs, requests } = await send(sharingID(action));
+    assert.deepEqual([theirs.payload, theirs.meta, theirs.error], [undefined, action.meta, error]);
+    assert.doesNotMatch(requests, /s3cret/);
+  }
+});
+
+test("a credential in an async thunk's argument is not sent despite share", async () => {
+  const action = asyncAction("pending", { name: "Ada", password: "s3cret" });
+  const { result, theirs, requests } = await send(sharingID(action));
+  assert.deepEqual([result.type, theirs], [events.emitFailed.type, undefined]);
+  assert.match(result.payload.text, /^its meta.arg.password looks like a credential.*out of the thunk's argument$/);
+  const start = await send(sharingID({ ...action, type: locking.start, payload: { id: { article: "budget" } } }));
+  assert.equal(start.result.outcome, "held");
+  assert.doesNotMatch(requests + start.requests, /s3cret/);
 });
 
 test("share must be a function, but map may pass its index", () => {

@@ -15,8 +15,9 @@ import { logText } from "./event-log.js";
 import { keepingFocus } from "./focus.js";
 import { FolderSearch } from "./folder-search.js";
 import { FolderChooser } from "./folders.js";
-import { showGate } from "./gate.js";
-import { openSignOut, signInGuest } from "./guest-sign-in.js";
+import { hideGate, showGate } from "./gate.js";
+import { signInGuest } from "./guest-sign-in.js";
+import { openSignOut } from "./guest-sign-out.js";
 import { openDeviceLink, returnTo } from "./guest.js";
 import { followLanguages, isLanguageOutdated, tellSeatLanguage } from "./language-choice.js";
 import { t, translatePage } from "./language.js";
@@ -270,6 +271,7 @@ if (!isSeat && location.search === "?connect") {
   await connectSite();
 } else {
   const problem = await (isSeat ? signInGuest() : signIn());
+  hideGate();
   if (problem) refuse(problem);
   else if (sender) refuse(await returnTo(sender));
   else await new Page(isFirstRun).run();

@@ -1,17 +1,14 @@
-// How a guest signs in and out. Only her press uses a link up: previews and code scanners open links too, and
+// How a guest signs in. Only a press uses a link up: previews and code scanners open links too, and
 // WebKit deletes the storage of a page that was never tapped.
 
 import { request, signedOut, usedLink } from "./api.js";
-import { forget, kept, linkCode, redeem, takeCode } from "./connection.js";
-import { Sheet, button, paragraph } from "./controls.js";
+import { kept, linkCode, redeem, takeCode } from "./connection.js";
+import { button } from "./controls.js";
 import { hideGate, showGate } from "./gate.js";
+import { finishSignOuts, listForSignOut } from "./guest-sign-out.js";
 import { t } from "./language.js";
-import * as words from "./words.js";
 
-/** @import { Board, Person } from "./state.js" */
-
-/** Milliseconds for which signing out waits for a host that may be off. */
-const patience = 5000;
+/** @import { Person } from "./state.js" */
 
 /**
  * Returns the verb of the button that she presses. The first is the main one.
@@ -42,18 +39,6 @@ const unlessUnknown = (answer) =>
   });
 
 /**
- * A token that cannot be ended now is still of no use to anybody, because this browser had the only copy.
- * @type {(token: string | null) => Promise<unknown>}
- */
-const endToken = (token) =>
-  request("/v1/seat/sign-out", {}, { token, signal: AbortSignal.timeout(patience) }).catch(() => {});
-
-async function signOut() {
-  await endToken(kept());
-  forget();
-}
-
-/**
  * Returns false if the link is used or has expired.
  * @param {string} code
  */
@@ -66,7 +51,8 @@ async function offerLink(code) {
   const earlier = kept();
   if ((await unlessUnknown(redeem(code))) === null) return false;
   localStorage.removeItem("dismissed");
-  if (earlier !== null) endToken(earlier);
+  listForSignOut(earlier);
+  await finishSignOuts();
   return true;
 }
 
@@ -92,6 +78,7 @@ async function offerEarlierSignIn() {
  * @returns {Promise<string | null>}
  */
 export async function signInGuest() {
+  await finishSignOuts();
   const code = linkCode();
   if (code === null) return kept() === null ? signedOut : null;
   try {
@@ -102,20 +89,4 @@ export async function signInGuest() {
   }
   takeCode();
   return null;
-}
-
-/** @param {Board} board */
-export function openSignOut({ locks }) {
-  const own = locks.filter(({ holder }) => holder.self).map(({ article }) => words.articleName(article));
-  new Sheet(t("Sign out")).fill(
-    [
-      own.length > 0 &&
-        paragraph(
-          t("You still have {articles}. Signing out releases nothing.", { articles: words.list(own) }),
-          "finding",
-        ),
-      paragraph(t("You need a new link to sign in with this browser again.")),
-    ],
-    [{ label: t("Sign out"), run: () => signOut().then(() => location.reload()) }],
-  );
 }

@@ -21,8 +21,9 @@ from guests import (
     sign_out,
 )
 from harness import STORY, steadily
-from kit import eventually
+from kit import eventually, lab
 from page import row
+from seats import SITE, serve_cms
 
 pytestmark = [needs_guest_tools, pytest.mark.lab(hosts=3)]
 
@@ -94,6 +95,63 @@ def test_a_link_works_only_once_the_guest_presses_its_button_and_she_can_sign_ou
         sign_in(phone)
         claim(phone, STORY)
         grace.sees("Mia")
+
+
+def open_cms(page):
+    """Returns the token with which the CMS is signed in."""
+    page.new_tab(SITE)
+    page.sees("body > #status", "live")
+    return page.value("JSON.parse(localStorage.getItem('byline-credentials')).token")
+
+
+def sign_out_offline(page):
+    page.reopen()
+    lab("cable", GUEST_HOST, "down")
+    page.click("[data-verb=sign-out]")
+    page.click("dialog [type=submit]")
+    page.sees("#gate", "Signing out is not finished")
+    assert not page.texts("dialog") and not token_of(page)
+
+
+def test_a_sign_out_that_cannot_reach_the_gateway_is_finished_later(ada, grace):
+    serve_cms(ada, grace)
+    phone = Phone(link_for("Mia", ada), ada.scratch / "phone")
+    sign_in(phone)
+    token = open_cms(phone)
+    sign_out_offline(phone)
+    phone.check("guest-sign-out-unfinished")
+
+    # Mia closes the page, and Noah opens his link in the same browser.
+    phone.new_tab("about:blank")
+    lab("cable", GUEST_HOST, "up")
+    eventually("the CMS is still signed in", lambda: status_with(token) == "200")
+    phone.new_tab(link_for("Noah", ada))
+    phone.sees("[data-verb=sign-in]", "Sign in as Noah")
+    assert status_with(token) == "401"
+    sign_in(phone, "Noah")
+    token = open_cms(phone)
+    phone.click("#mayor .edit")
+    grace.sees("Noah", article="mayor")
+
+    # Noah leaves the page open.
+    sign_out_offline(phone)
+    lab("cable", GUEST_HOST, "up")
+    eventually("the CMS is signed out", lambda: status_with(token) == "401", 60)
+    phone.sees("#gate", "You are not signed in")
+
+
+def test_a_new_link_signs_the_earlier_guest_out_even_if_that_guest_was_removed(ada):
+    ada.watch_folder()
+    phone = invite_mia(ada)
+    token = token_of(phone)
+    phone.new_tab(link_for("Noah", ada))
+    sign_in(phone, "Noah")
+    assert status_with(token) == "401"
+
+    assert ada.run("seats", "remove", "Noah", "--yes").returncode == 0
+    phone.new_tab(ada.byline("seats", "link", "Mia")["url"])
+    sign_in(phone)
+    assert not phone.value("Object.keys(localStorage).filter((key) => key.includes('sign-out'))")
 
 
 def with_wrong_clock(mia, grace, hours):

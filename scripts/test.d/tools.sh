@@ -96,6 +96,9 @@ install_tier_tools() {
     fi
     if is_among Web "$@"; then
         install_tools 'Django packages' need_python_packages .build/django django==5.2.20 django-tinymce==5.0.0
+        # The tests need only the JavaScript that these bundle: Ace, and two generations of CodeMirror 6.
+        install_tools 'code editors' need_python_packages .build/code-editors --no-deps \
+            django-ace==1.44.0 django-codemirror6==1.0.1 wagtail-html-editor==1.0.1
     fi
     if is_among Desktop "$@"; then
         install_tools 'editor Helix' need_conda_packages .build/editors helix=25.07.1

@@ -717,7 +717,12 @@ export function setUpByline(options?: SetUpOptions): Promise<SetUpClient>;
  *
  * A change counts as unsaved until a submission, `save`, `saved` or `setUnsaved(article, false)`. Some changes fire no
  * input event, so the element also notes the form's content at each key, click or drop in the page, and compares it
- * 300 ms after the release. If one element is inside another, a change counts only for the inner one.
+ * 300 ms after the release. That content includes the documents of CodeMirror 5 and 6, and of Ace. If one element is
+ * inside another, a change counts only for the inner one.
+ *
+ * Another widget may keep its text where the element cannot read it. So after any key, click or drop in the editable
+ * form, the bar asks before a load, until a save that began later succeeds or you call `setUnsaved(article, false)`.
+ * Such a press alone is not reported to colleagues as a change, and `onYield` is not called for it.
  *
  * Moving the element in one step, as `append` does, keeps its base and its `form`.
  */

@@ -9,10 +9,14 @@ export class UnsavedChanges {
    * @type {"unsaved" | "unchanged" | undefined}
    */
   state;
-  /** Counts the app's reports of a change, to notice typing during a save. */
+  /** Counts the reported changes and the presses in the form, to notice those that happen during a save. */
   edits = 0;
   /** That count at the last permit. */
   permittedEdits = 0;
+  /** That count at the last reported change. */
+  #lastChange = 0;
+  /** That count when the text was last known to be saved. */
+  #savedEdits = 0;
   #sequence = 0;
   #cannotSave = false;
   /** The state and scope of the last report that the daemon has taken. */
@@ -22,20 +26,30 @@ export class UnsavedChanges {
 
   get isYielding() { return this.#yieldEnd !== undefined; }
 
+  /** Whether a key or a click may have changed the text since its last load or save, even if no change was noticed. */
+  get mayBeUnsaved() { return this.state !== "unchanged" || this.edits > this.#savedEdits; }
+
+  notePress() { this.edits += 1; }
+
+  /** @param {number} edits an earlier count */
+  hasChangeSince(edits) { return this.#lastChange > edits; }
+
   /**
    * @param {boolean} isUnsaved
    * @returns {boolean} whether the state has changed
    */
   set(isUnsaved) {
     const before = this.state;
-    if (isUnsaved) this.edits += 1;
+    if (isUnsaved) this.#lastChange = ++this.edits;
+    else this.#savedEdits = this.edits;
     this.state = isUnsaved ? "unsaved" : "unchanged";
     return this.state !== before;
   }
 
   /** @param {number} edits their count when the save began */
   noteSave(edits) {
-    if (this.state && edits === this.edits) this.state = "unchanged";
+    this.#savedEdits = Math.max(this.#savedEdits, edits);
+    if (this.state && !this.hasChangeSince(edits)) this.state = "unchanged";
   }
 
   /** Lets the yield end without waiting for this tab. */

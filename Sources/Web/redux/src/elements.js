@@ -1,7 +1,7 @@
 // The custom elements <byline-lock> and <byline-holder>. Their classes are made on demand, because the
 // module also runs where there is no HTMLElement.
 
-import { ContentWatcher } from "./form-content.js";
+import { ContentWatcher, pressEvents } from "./form-content.js";
 import { listenWithFrames } from "./frames.js";
 import { LockBar } from "./lock-bar.js";
 import { LockControl } from "./lock-control.js";
@@ -11,6 +11,9 @@ import { SubmissionGuard } from "./submissions.js";
 
 /** @import { ElementParts } from "./lock-control.js" */
 /** @import { LockView } from "./lock-view.js" */
+
+/** These change nothing by themselves, and they begin shortcuts such as Alt+Tab. */
+const modifierKeys = ["Alt", "Control", "Meta", "Shift"];
 
 /** @type {(element: HTMLElement) => string} */
 const shownArticle = (element) => articleID(element.isConnected && element.getAttribute("article") || "");
@@ -50,14 +53,19 @@ const lockElementClass = (parts) => class extends HTMLElement {
   #hasDraft = false;
   /** The article's count of changes when the last save began. */
   #editsInSave = 0;
+  /** Whether a save began in the current task. The page may handle Ctrl+S before this element hears the key. */
+  #hasJustSaved = false;
 
   connectedCallback() {
     const { signal } = this.#removal = new AbortController();
     listenWithFrames(this, ["input", "beforeinput", "paste", "cut"], (event) => this.#noteInput(event), signal);
+    listenWithFrames(this, pressEvents, (event) => this.#notePress(event), signal);
     this.#content.watch(signal);
     parts.editor.beforeSaves(() => {
       this.#content.noteSave();
       this.#editsInSave = this.#changes?.edits ?? 0;
+      this.#hasJustSaved = true;
+      setTimeout(() => { this.#hasJustSaved = false; });
     }, signal);
     this.#bar.watch(signal);
     this.#submissions.watch(signal);
@@ -82,7 +90,7 @@ const lockElementClass = (parts) => class extends HTMLElement {
   /** A change during a save must be noticed too, or the save would count for it. */
   get #mayChangeUnseen() {
     const changes = this.#changes;
-    const staysUnsaved = changes?.state === "unsaved" && changes.edits !== this.#editsInSave;
+    const staysUnsaved = changes?.state === "unsaved" && changes.hasChangeSince(this.#editsInSave);
     return this.#bar.guard.isEditable && !this.#hasDraft && !staysUnsaved;
   }
 
@@ -92,6 +100,17 @@ const lockElementClass = (parts) => class extends HTMLElement {
    */
   #noteInput(event) {
     if (innermostLock(event) === this) this.#noteChange();
+  }
+
+  /**
+   * A widget may keep its text where the element cannot read it, so any press in the form may have been a change.
+   * @param {Event} event
+   */
+  #notePress(event) {
+    // The bar is in the shadow tree, so its events have this element as their target.
+    const isInForm = event.target !== this && innermostLock(event) === this;
+    if (!event.isTrusted || !isInForm || !this.#bar.guard.isEditable || this.#hasJustSaved) return;
+    if (!modifierKeys.includes(/** @type {KeyboardEvent} */ (event).key)) this.#changes?.notePress();
   }
 
   #noteChange() {

@@ -1,7 +1,8 @@
-// Notices the changes of a form that fire no input event, such as Backspace in CodeMirror 5, a button of a rich-text
+// Notices the changes of a form that fire no input event, such as Backspace in CodeMirror, a button of a rich-text
 // editor, or a choice in Select2. It notes the form's content at each press, and compares it after the release.
 //
-// The content is the fields in their order, CodeMirror's value, and the text and markup of each editable region.
+// The content is the fields in their order, the document of each code editor, and the text and markup of each
+// editable region.
 
 import { isVisible } from "./form-fields.js";
 import { isMatch, onlyReads, richTexts } from "./form-reading.js";
@@ -13,13 +14,13 @@ import { innerRoot, listenWithFrames } from "./frames.js";
 const changeDelay = 300;
 
 /** A screen reader may send a click alone. */
-const pressEvents = ["keydown", "pointerdown", "drop", "click"];
+export const pressEvents = ["keydown", "pointerdown", "drop", "click"];
 
 /** A drag begins with `pointercancel`, so that is no release. */
 const releaseEvents = ["keyup", "pointerup", "touchend", "dragend", "contextmenu", "drop", "click"];
 
-/** The fields of a toolbar follow the cursor, and CodeMirror 6 has only its visible lines in the page. */
-const foreignParts = "byline-lock, [role=toolbar], .cm-editor";
+/** The fields of a toolbar follow the cursor. */
+const foreignParts = "byline-lock, [role=toolbar]";
 
 /** An inner lock, and what TinyMCE and CKEditor put into the text for the cursor, a selection or a handle. */
 const notInText = "byline-lock, [data-mce-bogus=all], [data-cke-temp], [data-cke-magic-line], br[type=_moz], "
@@ -64,13 +65,28 @@ function valueOfField(field) {
   return ["checkbox", "radio"].includes(field.type) ? String(field.checked) : field.value;
 }
 
+/**
+ * CodeMirror and Ace have only their visible lines in the page, so their documents must be read instead.
+ * @param {any} element
+ * @returns {string | null | undefined} undefined if the element is not a code editor
+ */
+function valueOfCodeEditor(element) {
+  if (isMatch(element, ".CodeMirror")) return Reflect.get(element, "CodeMirror")?.getValue();
+  if (isMatch(element, ".ace_editor")) return Reflect.get(element, "env")?.editor?.getValue() ?? null;
+  if (!isMatch(element, ".cm-editor")) return undefined;
+  // CodeMirror 6's `EditorView.findFromDOM` is out of reach in the page's bundle. It reads one of these properties.
+  const { cmTile, cmView } = /** @type {any} */ (element.querySelector(".cm-content")) ?? {};
+  return (cmTile ?? cmView)?.view?.state.doc.toString() ?? null;
+}
+
 /** @type {(parent: Node, content?: Content) => Content} */
 function contentOf(parent, content = []) {
   for (let node = parent.firstChild; node; node = node.nextSibling) {
     if (node.nodeType !== Node.ELEMENT_NODE || isMatch(node, foreignParts)) continue;
     const element = /** @type {any} */ (node);
-    if (element.CodeMirror?.getValue) {
-      content.push(element.CodeMirror.getValue());
+    const code = valueOfCodeEditor(element);
+    if (code !== undefined) {
+      content.push(code);
     } else if (isMatch(element, "input:not([type=button], [type=submit]), textarea, select")) {
       content.push(valueOfField(/** @type {any} */ (element)));
     } else if (isMatch(element, richTexts) || element.ownerDocument.designMode === "on") {

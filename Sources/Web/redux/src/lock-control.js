@@ -91,7 +91,7 @@ export class LockControl {
       step: this.#step, hasOwnText: this.#hasOwnText, loss, hasNewerSave, needsSubmission,
       mayTypeOn: this.#mayTypeOn, mayWaiveLock: this.#mayWaiveLock, isConfirmationRefused: this.#isConfirmationRefused,
       savesWithoutLock: this.#step === null && this.#open?.permits.savesWithoutLock, mayKeepText: this.#mayKeepText,
-      isConfirmingLoad: this.#isConfirmingLoad, wasTakenAnyway: this.#wasTakenAnyway,
+      risksText: this.#risksText, isConfirmingLoad: this.#isConfirmingLoad, wasTakenAnyway: this.#wasTakenAnyway,
     });
     const text = [view.text, this.#handoverNews, this.#answer, this.#remark].filter(Boolean).join(" ");
     // The app may have saved it in another way.
@@ -105,8 +105,8 @@ export class LockControl {
 
   get #losesNothing() { return this.#element.isUnsaved !== undefined; }
 
-  /** Whether a load would replace words that are saved nowhere. */
-  get #risksText() { return this.#hasOwnText && !this.#losesNothing; }
+  /** Whether a load may replace changes that are saved nowhere. */
+  get #risksText() { return !this.#losesNothing && this.wasEditable && (this.#open?.changes.mayBeUnsaved ?? true); }
 
   get #mayTypeOn() {
     const open = this.#open;

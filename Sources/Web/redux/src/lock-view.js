@@ -15,6 +15,7 @@ import {
  * @property {"take" | "takeAnyway" | "busy" | "load" | "loading" | null} step the first two ask for confirmation, and
  *   `load` for a press
  * @property {boolean} hasOwnText whether the form may have text that is saved nowhere
+ * @property {boolean} [risksText] whether a load may replace changes, including any that the element did not notice
  * @property {NewsroomEvent | null} loss the daemon's report of it
  * @property {boolean} [hasNewerSave] whether a later save is known, and not only possible
  * @property {boolean} [mayKeepText] whether she may continue with her text, and leave its check to the server
@@ -122,7 +123,7 @@ function unverifiedText({ wasTakenAnyway, mayWaiveLock, isConfirmationRefused })
 }
 
 /** @type {(progress: LockProgress) => LockView} */
-function outdatedView({ step, hasNewerSave, hasOwnText, mayKeepText, isConfirmingLoad }) {
+function outdatedView({ step, hasNewerSave, hasOwnText, risksText, mayKeepText, isConfirmingLoad }) {
   if (isConfirmingLoad) {
     return {
       state: "outdated", isUrgent: true, choices: [["loadNow", t("Replace my text")], ["cancel", t("Cancel")]],
@@ -135,7 +136,8 @@ function outdatedView({ step, hasNewerSave, hasOwnText, mayKeepText, isConfirmin
   /** @type {[string, string][]} */
   const choices = [["load", t("Load the current text")]];
   if (mayKeepText) choices.push(["keep", t("Keep my text")]);
-  return { state: "outdated", text: joinSentences(news, hasOwnText && advice), choices, isUrgent: hasOwnText };
+  const needsAdvice = hasOwnText || Boolean(risksText);
+  return { state: "outdated", text: joinSentences(news, needsAdvice && advice), choices, isUrgent: needsAdvice };
 }
 
 /** @type {() => [string, string]} */

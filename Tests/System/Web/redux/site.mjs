@@ -5,16 +5,23 @@ import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 
 const site = "http://127.0.0.1:9000";
-const pythons = ".build/django/lib";
-const installed = (path) => `${pythons}/${readdirSync(pythons)[0]}/site-packages/${path}`;
+
+/** A path in one of the Python environments under .build. */
+function installed(environment, path) {
+  const pythons = `.build/${environment}/lib`;
+  return `${pythons}/${readdirSync(pythons)[0]}/site-packages/${path}`;
+}
 
 /** The libraries, by the first part of their address. */
 const libraries = {
   "redux.js": () => "/usr/share/nodejs/redux/dist/redux.js",
   "react.js": () => "/usr/share/nodejs/react/umd/react.development.js",
   "react-dom.js": () => "/usr/share/nodejs/react-dom/umd/react-dom.development.js",
-  admin: () => installed("django/contrib/admin/static/admin"),
-  tinymce: () => installed("tinymce/static/tinymce"),
+  admin: () => installed("django", "django/contrib/admin/static/admin"),
+  tinymce: () => installed("django", "tinymce/static/tinymce"),
+  ace: () => installed("code-editors", "django_ace/static/django_ace/ace"),
+  "codemirror6-2022": () => installed("code-editors", "django_codemirror6/static/cm6"),
+  "codemirror6-2026": () => installed("code-editors", "wagtail_html_editor/static/wagtail_html_editor/js"),
   bootstrap: () => "/usr/share/javascript/bootstrap5",
   codemirror: () => "/usr/share/javascript/codemirror",
 };

@@ -11,3 +11,13 @@ SYNCTHING = """<configuration version="36">
 <crashReportingEnabled>false</crashReportingEnabled><autoUpgradeIntervalH>0</autoUpgradeIntervalH>
 <stunKeepaliveStartS>0</stunKeepaliveStartS><reconnectionIntervalS>5</reconnectionIntervalS></options>
 </configuration>"""
+
+# Syncthing contacts nobody, and serves its API on a Unix socket.
+SYNCTHING_WITHOUT_PEERS = """<configuration version="36">{folders}
+<gui enabled="true"><address>{socket}</address><apikey>test</apikey></gui>
+<options><listenAddress>tcp://127.0.0.1:22000</listenAddress>
+<globalAnnounceEnabled>false</globalAnnounceEnabled><localAnnounceEnabled>false</localAnnounceEnabled>
+<relaysEnabled>false</relaysEnabled><natEnabled>false</natEnabled><urAccepted>-1</urAccepted>
+<crashReportingEnabled>false</crashReportingEnabled><autoUpgradeIntervalH>0</autoUpgradeIntervalH>
+<stunKeepaliveStartS>0</stunKeepaliveStartS></options>
+</configuration>"""

@@ -11,6 +11,12 @@ def browse(host):
     return host.attempt("timeout", 30, "avahi-browse", "-rtp", "_byline._tcp").stdout
 
 
+def service_names(host):
+    """Returns the Byline services that the host's avahi-daemon knows."""
+    lines = host.execute("timeout", "30", "avahi-browse", "-tp", "_byline._tcp").splitlines()
+    return {line.split(";")[3] for line in lines}
+
+
 def test_three_hosts_of_which_two_have_avahi_meet_and_share_a_claim(lab):
     ada, _, linus = lab.up(3, avahi="1,2")
     lab.found("Ada", "Grace", "Linus")
@@ -75,3 +81,23 @@ def test_on_sigterm_a_daemon_notifies_its_peers_and_keeps_its_locks(lab):
     eventually("Grace knows before the 5 s of silence", lambda: grace.presence()["Ada"] == "gone", 3)
     ada.start_daemon()
     eventually("Ada holds her lock", lambda: (ada.lock("story") or {}).get("token") == token, 5)
+
+
+def test_a_daemon_that_stops_withdraws_its_service_through_avahi(lab):
+    ada, grace = lab.newsroom("Ada", "Grace", avahi="all")
+    eventually("Ada uses Avahi", lambda: ada.status()["discovery"] == "avahi")
+    eventually("Grace's Avahi has both services", lambda: len(service_names(grace)) == 2)
+    ada.stop_daemon()
+    # Without a goodbye, the service would stay in the cache for over an hour.
+    eventually("only Grace's service is left", lambda: len(service_names(grace)) == 1)
+
+
+def test_a_daemon_stops_within_seconds_while_its_avahi_daemon_hangs(lab):
+    ada, grace = lab.newsroom("Ada", "Grace", avahi="all")
+    eventually("Ada uses Avahi", lambda: ada.status()["discovery"] == "avahi")
+    eventually("Grace's Avahi has both services", lambda: len(service_names(grace)) == 2)
+    ada.shell("kill -STOP $(cat /run/avahi-daemon/pid)")
+    # When a colleague leaves, the daemon calls Avahi too.
+    grace.stop_daemon()
+    ada.daemon_seconds = 10
+    ada.stop_daemon()

@@ -2,9 +2,9 @@
 
 import re
 
-from diagnosis import doctor, finding, founded, restart, set_firewall, start
+from diagnosis import doctor, finding, finds, founded, restart, set_firewall, start
 from harness import steadily
-from kit import eventually
+from kit import NotYet, eventually
 
 
 def packet_counts(host):
@@ -83,3 +83,33 @@ def test_the_doctor_names_a_container_network_that_has_the_offices_subnet(lab):
     ada.shell("ip link set container0 up")
     used = finding(ada, "vpn-captures-route")
     assert "docker0" in used.cause and "clashes" in used.cause
+
+
+def add_second_card(lab, host, place):
+    """Gives it an address in the office's subnet. Its route wins, as a cable's does over the Wi-Fi's."""
+    lab("card", host.number, place)
+    host.shell("""sysctl -w net.ipv4.conf.{all,eth0,eth1}.rp_filter=2
+        ip address add 10.77.0.101/24 dev eth1 metric 100
+        ip route add 10.77.0.0/24 dev eth0 metric 600; ip route delete 10.77.0.0/24 dev eth0 proto kernel""")
+
+
+def test_the_doctor_names_both_cards_if_a_second_network_has_the_offices_subnet(lab):
+    """Grace's multicast arrives on eth0, but packets for her leave by eth1."""
+    def names_both_cards():
+        findings = doctor(ada).findings
+        assert "firewall-colleague" not in [one.code for one in findings], findings
+        if not any("eth0" in one.cause and "eth1" in one.cause for one in findings):
+            raise NotYet(findings)
+        return True
+
+    ada, _ = lab.office("Ada", "Grace")
+    add_second_card(lab, ada, "away")
+    eventually("the doctor names both cards", names_both_cards, 40)
+    ada.shell("ip link delete eth1")
+    finds(ada, seconds=90)
+
+
+def test_a_docked_laptop_with_two_cards_on_the_offices_network_gets_no_finding(lab):
+    ada, grace = lab.office("Ada", "Grace")
+    add_second_card(lab, ada, "office")
+    steadily("nobody has a finding", lambda: doctor(ada).codes == doctor(grace).codes == [], 15)

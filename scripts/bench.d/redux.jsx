@@ -9,7 +9,14 @@ import { createRoot } from "react-dom/client";
 const byline = await setUpByline();
 const ids = Array.from({ length: 1000 }, (_, number) => `story-${number}`);
 const textOf = (length) => `${"The council voted on the budget. ".repeat(15)}\n`.repeat(length / 496 + 1).slice(0, length);
-const cms = { load: async (length) => ({ text: textOf(length), revision: 1 }) };
+const cms = { user: "bench", warnOnLeave: false, load: async (length) => ({ text: textOf(length), revision: 1 }) };
+
+/** A document as rich-text editors report it: about `length` bytes of JSON, in blocks of 250. */
+function blocksOf(length, ending) {
+  const block = (_, number) =>
+    ({ key: `b${number}`, type: "paragraph", text: textOf(150), styles: [{ offset: 4, length: 7, style: "BOLD" }] });
+  return { title: "Budget", blocks: [...Array.from({ length: length / 250 }, block), { key: "last", text: ending }] };
+}
 const bench = globalThis.bench = { renders: 0, keys: [] };
 
 function Row({ id }) {
@@ -35,13 +42,14 @@ list.render(ids.map((id) => <Row key={id} id={id} />));
 bench.show = (name, length) => flushSync(() => form.render(createElement({ Bare, Plain, Form }[name], { length })));
 
 /** A browser's clock is coarse, so each time is the mean of ten calls. */
-bench.timeSetText = async () => {
-  const article = byline.open(1_000_000, cms);
+bench.timeSetText = async (kind, length) => {
+  // Texts of equal length that differ only at their end are the slowest to compare. No part is shared between two.
+  const make = (ending) => structuredClone(kind === "string" ? textOf(length - 1) + ending : blocksOf(length, ending));
+  const article = byline.open(`${kind} ${length}`, { ...cms, load: async () => ({ text: make("."), revision: 1 }) });
   await new Promise((resolve) => { article.subscribe(({ mayType }) => mayType && resolve()); });
   const times = [];
-  for (let round = 0; round < 100; round += 1) {
-    // Texts of equal length that differ only at their end are the slowest to compare.
-    const texts = [..."0123456789"].map((digit) => structuredClone(textOf(999_999) + digit));
+  for (let round = 0; round < 50; round += 1) {
+    const texts = [..."0123456789"].map(make);
     const start = performance.now();
     texts.forEach(article.setText);
     times.push((performance.now() - start) / texts.length);

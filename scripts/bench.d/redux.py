@@ -31,6 +31,8 @@ FIELDS = {"Bare": "a bare textarea", "Plain": "a textarea with useState", "Form"
 ROUNDS = 6
 KEYS = 10
 CLAIMS = 50
+# The kind of text, its size in bytes, and the milliseconds that `setText` may take.
+SET_TEXT_LIMITS = (("string", 1_000_000, 1), ("object", 100_000, 2), ("object", 1_000_000, 8))
 
 
 def bundle(entry: str, *options: str) -> bytes:
@@ -51,7 +53,7 @@ def summary(times: list[float], digits: int = 0) -> str:
 
 def time_keys(page: Page, field: str, length: int) -> list[float]:
     page.run("bench.show(...arguments)", field, length)
-    wait("she may type", lambda: page.run(FOCUS))
+    wait("the field is editable", lambda: page.run(FOCUS))
     key = [{"type": "keyDown", "value": "a"}, {"type": "keyUp", "value": "a"}]
     for _ in range(KEYS):
         page.ask("actions", {"actions": [{"type": "key", "id": "keyboard", "actions": key}]})
@@ -69,7 +71,9 @@ def measure(page: Page, colleague: Any) -> None:
         time.sleep(.1)
     wait("all claims are shown", lambda: page.run(count, "Nobody is editing") == 1000 - CLAIMS)
     print(f"a colleague's claim renders {page.run('return bench.renders') / CLAIMS:g} of 1,000 rows")
-    print(f"setText with 1 MB: {summary(page.run('return bench.timeSetText()'), 2)}")
+    for kind, length, limit in SET_TEXT_LIMITS:
+        calls = page.run("return bench.timeSetText(...arguments)", kind, length)
+        print(f"setText, {kind} of {length // 1000} kB: {summary(calls, 2)}; limit for p50: {limit} ms")
     for length in (100_000, 1_000_000):
         times: dict[str, list[float]] = {field: [] for field in FIELDS}
         for field in ROUNDS * list(FIELDS):

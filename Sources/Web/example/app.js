@@ -3,7 +3,7 @@
 // server.mjs serves byline-redux under /redux. With a bundler, import from "byline-redux" and "redux".
 import { createByline, signIn } from "../redux/byline-redux.js";
 import { request } from "./api.js";
-import { setUpEditor } from "./editor.js";
+import { setUpEditor, user } from "./editor.js";
 import { flags, isFlagAction } from "./flags.js";
 import { setUpList } from "./list.js";
 import { followOrder, isOrderChange, order } from "./order.js";
@@ -28,8 +28,8 @@ const store = createStore(
   applyMiddleware(byline.middleware),
 );
 
-const editor = setUpEditor(byline);
-setUpList(byline, store, editor.open);
+const editor = setUpEditor(byline, store);
+setUpList(byline, store, byline.drafts(user), editor.open);
 followOrder(byline, store);
 byline.defineElements();
 byline.start();

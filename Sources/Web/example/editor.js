@@ -1,35 +1,46 @@
-// The open article. `byline.open` claims it, loads it, saves it before a take-over, and keeps her drafts.
+// The open article. `byline.open` claims it, loads it, saves it before a take-over, and keeps unsaved changes as a draft.
 
 import { request } from "./api.js";
+import { announceChange } from "./order.js";
 
-/** @import { ArticleSnapshot, BylineClient, OpenArticle, OpenOptions } from "../redux/byline-redux.js" */
-/** @import { Article } from "./order.js" */
+/** @import { ArticleOptions, ArticleSnapshot, BylineClient, OpenArticle } from "../redux/byline-redux.js" */
+/** @import { Article, Store } from "./order.js" */
+/** @typedef {{title: string, body: string}} Fields */
 
-/**
- * If your CMS has logins, add `user: login.id`, so that they do not get each other's drafts.
- * @type {OpenOptions<string>}
- */
-const cms = {
-  load: (id, signal) => request("GET", `/articles/${id}`, undefined, signal),
-  async save(id, text, { revision, form, sequence, signal }) {
-    return (await request("PUT", `/articles/${id}`, { text, revision, form, sequence }, signal)).revision;
+/** This CMS has no logins. If yours has, use the login's id, so that users do not get each other's drafts. */
+export const user = "editor";
+
+const autosaveMilliseconds = 2000;
+
+/** @type {(stored: {title: string, text: string, revision: number}) => {text: Fields, revision: number}} */
+const asForm = ({ title, text, revision }) => ({ text: { title, body: text }, revision });
+
+/** @type {(store: Store) => ArticleOptions<Fields>} */
+const connectTo = (store) => ({
+  load: async (id, signal) => asForm(await request("GET", `/articles/${id}`, undefined, signal)),
+  async save(id, { title, body }, { revision, form, sequence, intent, signal }) {
+    const stored = await request("PUT", `/articles/${id}`, { title, text: body, revision, form, sequence, intent }, signal);
+    /** @type {Article[]} */
+    const listed = store.getState().order.articles;
+    const isListed = listed.some((article) => article.id === id && article.headline === stored.title);
+    if (intent || !isListed) store.dispatch(announceChange());
+    return asForm(stored);
   },
-};
+});
 
-/** @param {BylineClient} byline */
-export function setUpEditor(byline) {
+/** @type {(byline: BylineClient, store: Store) => {open: (article: Article) => void}} */
+export function setUpEditor(byline, store) {
   const page = /** @type {HTMLElement} */ (document.querySelector("#page"));
-  /** @type {any[]} */
-  const [heading, bar, message, choices, textarea, draft, progress, saveButton, closeButton] =
-    ["h2", "#bar", "#bar p", ".choices", "textarea", "#draft", "#progress", "#save", "#close"]
-      .map((part) => page.querySelector(part));
-  /** @type {OpenArticle<string> | undefined} */
+  /** @type {(selector: string) => any} */
+  const find = (selector) => page.querySelector(selector);
+  const [bar, message, choices, title, textarea] = ["#bar", "#bar p", ".choices", "#title", "textarea"].map(find);
+  /** @type {OpenArticle<Fields> | undefined} */
   let article;
-  /** @type {Partial<ArticleSnapshot<string>>} */
+  /** @type {Partial<ArticleSnapshot<Fields>>} */
   let shown = {};
   let openID = "";
-  /** False for a text that she has only read, such as a restored draft. */
-  let isTouched = false;
+  /** What the footer says once everything is saved. It is empty while the user has only read the text. */
+  let result = "";
 
   /** @param {{verb: string, label: string}} choice */
   function choiceButton({ verb, label }) {
@@ -40,22 +51,24 @@ export function setUpEditor(byline) {
     return button;
   }
 
-  /** @param {ArticleSnapshot<string>} now */
+  /** @param {ArticleSnapshot<Fields>} now */
   function render(now) {
     page.dataset.state = now.state;
     if (now.generation !== shown.generation) {
-      textarea.value = now.text ?? "";
-      isTouched = false;
+      title.value = now.text?.title ?? "";
+      textarea.value = now.text?.body ?? "";
     }
+    title.readOnly = !now.mayType;
     textarea.readOnly = !now.mayType;
     if (now.message !== shown.message) message.textContent = now.message;
     if (now.buttons !== shown.buttons) {
       if (choices.contains(document.activeElement)) bar.focus();
       choices.replaceChildren(...now.buttons.map(choiceButton));
     }
-    if (now.draft !== shown.draft) draft.textContent = now.draft?.text ?? "";
-    const isSaved = isTouched && !now.isUnsaved && now.state === "editing";
-    progress.textContent = now.isSaving ? "Saving…" : isSaved ? "Saved." : "";
+    if (now.draft !== shown.draft) find("#draft").textContent = now.draft ? `${now.draft.text.title}\n\n${now.draft.text.body}` : "";
+    if (!now.mayType || now.needsReview) result = "";
+    const progress = now.isUnsaved ? "" : result;
+    find("#progress").textContent = now.isSaving ? "Saving…" : progress;
     if (now.mayType && !shown.mayType) textarea.focus();
     shown = now;
   }
@@ -63,27 +76,37 @@ export function setUpEditor(byline) {
   /** @param {Article} next with an empty id to close the form */
   async function open({ id, headline }) {
     if (id === openID) return textarea.focus();
-    const isKept = !isTouched || (await article?.save())?.isDone;
+    // A call of `save` would count as the review of a restored draft.
+    const isKept = !shown.isUnsaved || shown.needsReview || (await article?.save())?.isDone;
     if (!isKept && !confirm("Your changes are not saved. Keep them as a draft, and close the article?")) return;
     article?.close();
     openID = id;
     shown = {};
-    isTouched = false;
-    heading.textContent = headline;
+    find("h2").textContent = `Article “${id}”`;
     page.hidden = !id;
     page.scrollIntoView({ block: "nearest" });
-    article = id ? byline.open(id, { ...cms, title: headline }) : undefined;
+    article = id ? byline.open(id, {
+      ...connectTo(store), user, title: headline,
+      get autosave() { return find("#autosave").checked ? autosaveMilliseconds : undefined; },
+    }) : undefined;
     article?.subscribe(render);
   }
 
-  textarea.oninput = () => {
-    isTouched = true;
-    article?.setText(textarea.value);
+  /** @param {string} [intent] */
+  async function save(intent) {
+    const saved = article;
+    result = intent ? "" : "Saved.";
+    const answer = await saved?.save({ intent });
+    if (intent && answer?.isDone && saved === article) result = "Published.";
+    if (article) render(article.getSnapshot());
+  }
+
+  title.oninput = textarea.oninput = () => {
+    result = "Saved.";
+    article?.setText({ title: title.value, body: textarea.value });
   };
-  saveButton.onclick = () => {
-    isTouched = true;
-    article?.save();
-  };
-  closeButton.onclick = () => open({ id: "", headline: "" });
+  find("#save").onclick = () => save();
+  find("#publish").onclick = () => save("publish");
+  find("#close").onclick = () => open({ id: "", headline: "" });
   return { open };
 }

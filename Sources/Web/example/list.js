@@ -3,7 +3,7 @@
 import { flag, unflag } from "./flags.js";
 import { move } from "./order.js";
 
-/** @import { Byline, Member } from "../redux/byline-redux.js" */
+/** @import { Byline, DraftList, Member } from "../redux/byline-redux.js" */
 /** @import { Article, Store } from "./order.js" */
 
 /** @type {(selector: string, within?: ParentNode) => any} */
@@ -25,16 +25,14 @@ function personItem({ editor, self }) {
   return item;
 }
 
-/** @type {(byline: Byline, store: Store, open: (article: Article) => void) => void} */
-export function setUpList(byline, store, open) {
+/** @type {(byline: Byline, store: Store, drafts: DraftList, open: (article: Article) => void) => void} */
+export function setUpList(byline, store, drafts, open) {
   const list = find("#articles");
 
   /** @param {Article} article */
   function createRow(article) {
     const row = find("template").content.firstElementChild.cloneNode(true);
     row.id = article.id;
-    find(".edit", row).textContent = article.headline;
-    find(".edit", row).onclick = () => open(article);
     find("byline-holder", row).setAttribute("article", article.id);
     return row;
   }
@@ -42,7 +40,11 @@ export function setUpList(byline, store, open) {
   /** @type {(article: Article, place: number, articles: Article[]) => void} */
   function renderRow(article, place, articles) {
     const row = document.getElementById(article.id) ?? createRow(article);
-    const [flagButton, up, down] = [".flag", ".up", ".down"].map((part) => find(part, row));
+    const [edit, flagButton, up, down] = [".edit", ".flag", ".up", ".down"].map((part) => find(part, row));
+    edit.textContent = article.headline || article.id;
+    edit.onclick = () => open(article);
+    find(".published", row).hidden = !article.isPublished;
+    find(".drafted", row).hidden = !drafts.getSnapshot().some(({ id }) => id === article.id);
     const flaggedBy = store.getState().flags.present[article.id];
     flagButton.textContent = flaggedBy ? `Flagged by ${flaggedBy}` : "Flag";
     flagButton.classList.toggle("set", Boolean(flaggedBy));
@@ -54,7 +56,7 @@ export function setUpList(byline, store, open) {
     if (list.children[place] !== row) list.insertBefore(row, list.children[place] ?? null);
   }
 
-  store.subscribe(() => {
+  function render() {
     const state = store.getState();
     const outage = byline.selectors.outageOf(state);
     show("#status", outage?.code === "cutOff" ? "offline" : outage?.code ?? "live");
@@ -67,5 +69,7 @@ export function setUpList(byline, store, open) {
     const focused = find("#articles :focus");
     state.order.articles.forEach(renderRow);
     focused?.focus({ preventScroll: true });
-  });
+  }
+  store.subscribe(render);
+  drafts.subscribe(render);
 }

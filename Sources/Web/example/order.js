@@ -5,13 +5,13 @@ import { request } from "./api.js";
 
 /** @import { Action, Byline } from "../redux/byline-redux.js" */
 /** @typedef {ReturnType<Byline["createStore"]>} Store */
-/** @typedef {{id: string, headline: string}} Article */
+/** @typedef {{id: string, headline: string, isPublished?: boolean}} Article */
 /** @typedef {{revision: number, articles: Article[], problem?: string}} Order */
 
 const retryMilliseconds = 2000;
 const refreshMilliseconds = 60_000;
 
-const announceChange = emitAction(() => ({ type: "order/changed" }));
+export const announceChange = emitAction(() => ({ type: "order/changed" }));
 
 /** @param {Action} action */
 export const isOrderChange = (action) => action.type === "order/changed";

@@ -93,27 +93,37 @@ function mayStore(stored, { revision, form, sequence }) {
 }
 
 /** @param {string} id */
-const loadArticle = (id) => read(id, { text: "", revision: 0 });
+const loadArticle = (id) => ({ title: headlines.get(id), text: "", revision: 0, ...read(id, {}) });
 
-/** @type {(id: string, save: any) => object} */
-function saveArticle(id, { text, revision, form = "", sequence = 0 }) {
-  const isValid = [text, revision, form].every((field) => typeof field === "string") && Number.isInteger(sequence);
-  if (!isValid) throw refusal(400, "send text, revision and form as strings, and sequence as an integer");
+/**
+ * Trims the title, so it answers with what it has stored. A save without a title keeps the old one.
+ * @type {(id: string, save: any) => object}
+ */
+function saveArticle(id, save) {
   const stored = loadArticle(id);
+  const { title = stored.title, text, revision, form = "", sequence = 0, intent } = save;
+  const isValid = [title, text, revision, form].every((field) => typeof field === "string") && Number.isInteger(sequence);
+  if (!isValid) throw refusal(400, "send title, text, revision and form as strings, and sequence as an integer");
   if (!mayStore(stored, { revision, form, sequence })) {
     throw refusal(409, "the CMS has a newer text");
   }
   const next = stored.revision + 1;
-  write(id, { text, revision: next, form, sequence, formRevision: next });
-  return { revision: next };
+  const fields = { title: title.trim(), text };
+  const published = intent === "publish" ? fields : stored.published;
+  write(id, { ...fields, published, revision: next, form, sequence, formRevision: next });
+  return { ...fields, revision: next };
 }
 
-/** @returns {{revision: number, articles: {id: string, headline?: string}[]}} */
+/** @returns {{revision: number, articles: {id: string, headline: string, isPublished: boolean}[]}} */
 function loadOrder() {
   const { revision, ids } = read("order", { revision: 0, ids: [] });
   // The stored order may be older than the list of headlines.
   const current = [...new Set([...ids, ...headlines.keys()])].filter((id) => headlines.has(id));
-  return { revision, articles: current.map((id) => ({ id, headline: headlines.get(id) })) };
+  const articles = current.map((id) => {
+    const { title, published } = loadArticle(id);
+    return { id, headline: title, isPublished: published !== undefined };
+  });
+  return { revision, articles };
 }
 
 /** @param {{article: string, before: string | null}} move */

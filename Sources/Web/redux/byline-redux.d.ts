@@ -417,7 +417,7 @@ export const giveArticle: RequestCreator<{}>;
 export const declineRequest: RequestCreator<{ message?: string }>;
 
 export interface Permit {
-  /** 0 if the editor has chosen to go on without a lock. */
+  /** 0 without a lock, which only `serverChecksBase` allows. */
   token: number;
   /** Empty without a lock. */
   claim: string;
@@ -506,6 +506,9 @@ export interface Options {
    * is then blocked only if it is known to be outdated, and the editor may choose to save while Byline cannot be
    * reached. If she loses the article and gets it back, `<byline-lock>` also offers to keep her text, unless Byline
    * knows of a newer save. That text keeps its old revision, so the server refuses it if the colleague did save.
+   *
+   * While no daemon answers, `open` and `whileHolding` go on without a lock by themselves, unless the page last saw a
+   * colleague holding the article.
    */
   serverChecksBase?: boolean;
   /**
@@ -582,23 +585,56 @@ export interface Byline<Root = any> {
 }
 export type HeldAction = (lock: { token: number; claim: string }) => unknown;
 
+export interface ArticlePermit extends SavePermit {
+  /** Byline saves by itself, because a colleague is about to get the article. */
+  isYield: boolean;
+  /** Byline saves by itself, because of the option `autosave`. */
+  isAutosave: boolean;
+  /** What the app has passed to the article's `save`, such as "publish". */
+  intent?: string;
+}
 /** `Text` is any JSON value. */
-export interface OpenOptions<Text = unknown, ID = string> {
+export interface ArticleOptions<Text = unknown, ID = string> {
   /** Gets the current text, past every cache. `signal` aborts when the result is not needed, or after a minute. */
   load(id: ID, signal: AbortSignal): Promise<{ text: Text; revision: Revision }>;
   /**
-   * Writes the text, and returns its new revision. It must throw if the CMS refuses. `isYield` means that Byline saves
-   * by itself, because a colleague is about to get the article. Without it, every save fails and keeps her draft.
+   * Writes a JSON copy of the text, and returns its new revision. It must throw if the CMS refuses. If the server changes
+   * what it stores, also return the stored `text`. Without this option, every save fails and the draft is kept.
    */
-  save?(id: ID, text: Text, permit: SavePermit & { isYield: boolean }): Promise<Revision>;
+  save?(id: ID, text: Text, permit: ArticlePermit): Promise<Revision | { revision: Revision; text?: Text }>;
+  /**
+   * Called for a value that the user and the CMS have changed differently. The first call has the whole text and the
+   * path "", and later ones have a field and a path such as "seo.title". Return the merged value, or undefined for the
+   * default, or throw for a conflict. By default, objects are merged by field, and strings and arrays conflict.
+   * It must not be asynchronous.
+   */
+  merge?(base: any, mine: any, theirs: any, path: string): unknown;
   /** Claims nothing, and follows the saves of whoever holds the article. */
   read?: boolean;
-  /** For colleagues' boards. */
+  /** Names the article on colleagues' boards, in messages and in `drafts`. The boards get it when the article is opened. */
   title?: string;
   /** With false, drafts stay in the page's memory. Otherwise they are stored unencrypted in IndexedDB, for 45 days. */
   drafts?: boolean;
-  /** The id of the CMS's login. Without it, all logins that use one daemon and one browser get each other's drafts. */
-  user?: string | number;
+  /**
+   * Saves so many milliseconds after the last change, and when the article is closed or the page is hidden. The pause
+   * doubles after each failure, up to a minute. An autosave never replaces the form's text.
+   */
+  autosave?: number;
+  /** With false, the browser does not ask before the user leaves a page with unsaved changes. */
+  warnOnLeave?: boolean;
+}
+/** `user` is the id of the CMS's login, to which the drafts belong. Pass a constant if the app has no logins. */
+export type OpenOptions<Text = unknown, ID = string, User = string | number> =
+  ArticleOptions<Text, ID> & ({ user: User } | { read: true; user?: User });
+/** Unsaved changes that are not in the form. No button saves them. */
+export interface ArticleDraft<Text = unknown> {
+  text: Text;
+  /** The text that the draft was made from, if it is known. */
+  base: Text | undefined;
+  /** The dotted paths of the fields that the CMS has changed differently. A conflict of the whole text has none. */
+  conflicts: string[];
+  /** When the user last changed it, as a value of `Date.now()`. */
+  at: number;
 }
 export interface ArticleSnapshot<Text = unknown> {
   /** That of `<byline-lock>`, or `reading` with the option `read`. */
@@ -608,14 +644,19 @@ export interface ArticleSnapshot<Text = unknown> {
   /** Rises when Byline replaces the text. An editor that keeps its own copy must then take the new one. */
   generation: number;
   mayType: boolean;
-  /** After `setText`, an object always counts as changed. */
+  /** Whether the text differs from the CMS's, or the result of a save is unknown. The order of keys does not count. */
   isUnsaved: boolean;
+  /**
+   * The text is a restored draft, or was merged with somebody else's changes. Byline does not save it by itself until
+   * the user changes it, or the app calls `save`.
+   */
+  needsReview: boolean;
   isSaving: boolean;
   /** Sentences for the editor, in the language of `<html lang>`; often empty. Always show them, with the buttons. */
   message: string;
   buttons: { verb: string; label: string }[];
-  /** Unsaved words that could not return into the text. `at` is a value of `Date.now()`. No button saves them. */
-  draft: { text: Text; at: number } | null;
+  /** The newest draft that could not return into the form. Always show it, so that the user can copy from it. */
+  draft: ArticleDraft<Text> | null;
   /** The names of the colleagues who read the article. */
   viewers: string[];
 }
@@ -625,38 +666,61 @@ export interface OpenArticle<Text = unknown> {
   getSnapshot(): ArticleSnapshot<Text>;
   /** Calls `listener` at once, and after each change, until the result or `close` is called. */
   subscribe(listener: (snapshot: ArticleSnapshot<Text>) => void): () => void;
-  /** It notifies synchronously. It is ignored until she may type, but still accepted after that, until a load replaces the text. */
-  setText(text: Text): void;
   /**
-   * Answers like `Byline.save`, or with `unchanged`. A failure also appears in `message`. It joins a running save, or
-   * follows it if she has typed since.
+   * Takes the text, or a function that makes it from the last one. It notifies synchronously, and ignores an equal text.
+   * It is ignored until the user may type, but still accepted after that, until a load replaces the text.
+   * @throws if the text cannot be written as JSON
    */
-  save(): Promise<ExplainedAnswer>;
-  /** Returns to the last loaded or saved text, and ends her draft of it. */
+  setText(text: Text | ((old: Text) => Text)): void;
+  /**
+   * Joins the last save if that has the same text and `intent`, and otherwise follows it. It reads only `intent`, so it
+   * can be an event handler. A failure also appears in `message`. It answers like `Byline.save`, or with:
+   * - `unchanged`: there was nothing to save. A save with an `intent` is sent even then.
+   * - `needsReview`: while it waited, a load brought somebody else's changes or a draft.
+   *
+   * If the option `save` fails, Byline loads the text. If that has a new revision and needs no review, Byline repeats
+   * a save without an `intent` once. The promise waits for both steps.
+   */
+  save(details?: { intent?: string } | (object & { intent?: undefined })): Promise<ExplainedAnswer>;
+  /** Returns to the last loaded or saved text, and deletes the draft of the form's changes. */
   revert(): void;
-  /** Ignores a verb that is not among the `buttons`. */
+  /** Ignores a verb that is not among the `buttons`. After `revert` or `discard`, it ignores both for one second. */
   press(verb: string): Promise<void>;
-  /** Releases the article after a running save, and keeps unsaved words as a draft. */
+  /** Releases the article after its saves, its actions and a pending autosave. Unsaved changes are kept as a draft. */
   close(): void;
+}
+/** An article that has a draft. `at` is the time of the newest one, as a value of `Date.now()`. */
+export interface DraftEntry { id: string | number; title: string | null; at: number }
+export interface DraftList {
+  /** The newest first. It is empty until the list has a subscriber and the browser's storage has answered. */
+  getSnapshot(): DraftEntry[];
+  /** Calls `listener` at once, and after each change, until the result is called. */
+  subscribe(listener: (drafts: DraftEntry[]) => void): () => void;
 }
 
 /** What `createByline` returns. */
 export interface BylineClient<Root = any> extends Byline<Root> {
   /**
-   * Claims an article, loads its text, and keeps her unsaved words as a draft. The calls for one article in a tab share
+   * Claims an article, loads its text, and keeps unsaved changes as a draft. The calls for one article in a tab share
    * one text, and those with `read` share another. Do not also start the article, or put it into a `<byline-lock>`.
-   * @throws if the id is invalid, or if the tab has the article open with another `user` or `drafts`
+   * @throws if the id is invalid, if `user` is missing, or if the tab has the article open with another `user` or `drafts`
    */
   open<Text, ID extends string | number = string>(id: ID, options: OpenOptions<Text, ID>): OpenArticle<Text>;
+  /** The articles of which this browser has a draft for a login, including those that are open with unsaved changes. */
+  drafts(user: string | number): DraftList;
   /**
-   * Claims an article, runs `action`, records the revision that it returns, and releases the article unless the editor
-   * has it open. The promise never fails. If `isDone` is false, show its `editorText`, or else its `text`.
-   * - `done`: a `warning` says if the revision was not recorded.
+   * Claims an article, saves this tab's open form, runs `action`, and reloads the form. It records the revision that
+   * `action` returns, and releases the article unless the user has it open. With `discard`, which is meant for Delete,
+   * it does not save the form, and reverts it after success.
+   *
+   * The promise never fails. If `isDone` is false, show its `editorText`, or else its `text`.
+   * - `done`: a `warning` says if the revision was not recorded, or if `serverChecksBase` let it run without a lock.
    * - `refused`: a colleague has the article.
+   * - `unsaved`: the open form could not be saved, or needs a review.
    * - `unverified`, `pending`: the daemon cannot confirm the lock.
    * - `failed`: the daemon did not answer, the id is invalid, or `action` threw `error`.
    */
-  whileHolding(id: string | number, action: HeldAction): Promise<ExplainedAnswer>;
+  whileHolding(id: string | number, action: HeldAction, options?: { discard?: boolean }): Promise<ExplainedAnswer>;
   /** A state for the selectors, which has only Byline's slice. */
   getState(): Root;
   /** Calls `watcher` after each change of that state, until the result is called. */
@@ -685,7 +749,10 @@ export interface SetUpOptions extends Options, SignInOptions {
 export interface SetUpClient extends BylineClient {
   store: ReturnType<Byline["createStore"]>;
 }
-/** Signs in as `signIn` does, creates a client and its store, defines the elements, and starts. Call it once. */
+/**
+ * Signs in as `signIn` does, creates a client and its store, defines the elements, and starts. Call it once.
+ * On a server, it returns a client that is not started, so that the hooks can render.
+ */
 export function setUpByline(options?: SetUpOptions): Promise<SetUpClient>;
 
 /**

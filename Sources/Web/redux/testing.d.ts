@@ -4,7 +4,8 @@ import type { Revision, StandardAction } from "./byline-redux.js";
 
 /**
  * A simulated colleague; `createByline({ fetch: member.fetch })` makes one of the CMS under test.
- * Without a browser, the clients of one member share their drafts, as its tabs would.
+ * Without a browser, the clients of one member share their drafts, as its tabs would. A client gets another one's draft
+ * once that one has closed the article, or is stopped. So `byline.stop()` stands for a tab that has crashed.
  */
 export interface TestMember {
   readonly id: string;
@@ -40,6 +41,9 @@ export interface TestMember {
   /** Neither hears others' actions nor is heard, until `heal()`. */
   cut(): void;
   heal(): void;
+  /** Its pages get no answer until `startDaemon()`, as on a machine without Byline. */
+  stopDaemon(): void;
+  startDaemon(): void;
 }
 /** A tab's articles are released `grace` milliseconds after its stream closed: ten seconds, as a daemon does. */
 export function createTestNewsroom(options?: { grace?: number }): { join(editor: string): TestMember };

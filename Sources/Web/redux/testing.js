@@ -33,6 +33,7 @@ class Member {
   #viewing = new Map();
   #isCut = false;
   #isGone = false;
+  #isStopped = false;
   #heard = [];
   #unheard = [];
 
@@ -189,6 +190,14 @@ class Member {
     for (const member of this.#newsroom.members) member.#hear();
   }
 
+  /** Its pages get no answer until `startDaemon()`, as on a machine without Byline. */
+  stopDaemon() {
+    this.#isStopped = true;
+    for (const stream of [...this.#streams]) stream.fail(new TypeError("network error"));
+  }
+
+  startDaemon() { this.#isStopped = false; }
+
   // MARK: What its daemon tells
 
   /** Tells what can have come by now; the rest waits. */
@@ -299,6 +308,7 @@ class Member {
 
   /** Stands for `fetch` in a store of this member's. */
   fetch = async (address, { method = "GET", body, signal } = {}) => {
+    if (this.#isStopped) throw new TypeError("fetch failed");
     const { pathname, searchParams } = new URL(address, "http://localhost");
     const [, , subject, name, verb] = pathname.split("/").map(decodeURIComponent);
     const asked = body ? JSON.parse(body) : {};
@@ -407,13 +417,14 @@ class Member {
     };
     const body = new ReadableStream({
       start: (controller) => {
-        stream = { write: (text) => controller.enqueue(encoder.encode(text)) };
+        const fail = (error) => {
+          close();
+          try { controller.error(error); } catch { /* it is over already */ }
+        };
+        stream = { write: (text) => controller.enqueue(encoder.encode(text)), fail };
         this.#streams.add(stream);
         for (const frame of this.#beginning(query.get("after"))) stream.write(frame);
-        signal?.addEventListener("abort", () => {
-          close();
-          try { controller.error(signal.reason); } catch { /* it is over already */ }
-        });
+        signal?.addEventListener("abort", () => fail(signal.reason));
       },
       cancel: close,
     });

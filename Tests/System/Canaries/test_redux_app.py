@@ -25,8 +25,9 @@ def build_app(folder):
     subprocess.run(["tar", "-xf", folder / "module.tgz", "--strip-components=1", "-C", package], check=True)
     shutil.copy(SERVER, folder)
     daemon = '{ local: (await (await fetch("/settings")).json()).daemon }'
-    (folder / "app.jsx").write_text(app.replace("setUpByline()", f"setUpByline({daemon})"))
-    (folder / "cms.js").write_text(f"const login = {{ id: sessionStorage.login ?? 1 }};\n{cms}")
+    login = "const login = { id: sessionStorage.login ?? 1 };\n"
+    (folder / "app.jsx").write_text(login + app.replace("setUpByline()", f"setUpByline({daemon})"))
+    (folder / "cms.js").write_text(cms)
     (folder / "index.html").write_text(PAGE)
     options = ["--bundle", "--format=esm", "--jsx=automatic", "--outfile=app.js", "--log-level=error"]
     environment = os.environ | {"NODE_PATH": PACKAGES}

@@ -36,6 +36,7 @@ LOCATE = """(selector, text) => {
   return isOnTop && !found.matches(":disabled") && point;
 }""".replace("FIND_ALL", FIND_ALL)
 CONSOLE_EVENTS = ("Runtime.exceptionThrown", "Runtime.consoleAPICalled", "Log.entryAdded")
+DIALOG_EVENT = "Page.javascriptDialogOpening"
 # Each named key's code in Chromium, and its character in WebDriver.
 KEYS = {
     "Backspace": (8, "\ue003"), "Tab": (9, "\ue004"), "Enter": (13, "\ue006"), "Control": (17, "\ue009"),
@@ -65,6 +66,8 @@ class Page:
     options, locator = OPTIONS, LOCATE
     # How long a wait may take. None is a minute at least.
     seconds = None
+    # How often a page has warned before a reload.
+    leave_warnings = 0
 
     def __init__(self, url, launcher, profile):
         """`launcher` is the command that runs another in the host."""
@@ -109,6 +112,9 @@ class Page:
                 self.errors.append(answer["params"])
             if answer.get("method") in CONSOLE_EVENTS:
                 self.console.append(answer["params"])
+            if answer.get("method") == DIALOG_EVENT and answer["params"]["type"] == "beforeunload":
+                self.leave_warnings += 1
+                self.send("Page.handleJavaScriptDialog", accept=True)
             if answer.get("id") == number:
                 return answer
 
@@ -298,6 +304,8 @@ class Page:
         self.run("(selector, value) => { document.querySelector(selector).value = value; }", selector, value)
 
     def reload(self):
+        """Confirms the warning of a page that has unsaved changes."""
+        self.call("Page.enable")
         self.run("() => { globalThis.isOld = true; }")
         self.call("Page.reload")
         self.until("the page is loaded again", lambda: self.run("() => !globalThis.isOld"))

@@ -15,6 +15,7 @@ import { lockPath } from "./http.js";
 import { asSentence, joinSentences, t } from "./language.js";
 import { Permits } from "./permits.js";
 import { compareRevision, recordSave, reportChanges } from "./reports.js";
+import { articleLabel } from "./save.js";
 import { articleStatus, newerSaveText } from "./status.js";
 import { StepLoop } from "./step-loop.js";
 
@@ -116,6 +117,9 @@ export class Article {
 
   /** The id of this tab's claim. */
   get claim() { return this.#claim.id; }
+
+  /** Names the article in a message. */
+  get label() { return articleLabel(this.id, this.#claim.title); }
 
   /** Changes whenever the daemon may have forgotten this tab's last report. */
   get scope() { return `${this.session} ${this.claim} ${this.#claim.interruptions}`; }

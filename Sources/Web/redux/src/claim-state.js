@@ -30,6 +30,8 @@ export class ClaimState {
   /** The store's claim id, and whether it has changed since the last request. */
   #seen = { claim: "", hasChanged: false };
 
+  get title() { return this.#details.title; }
+
   get isInStore() { return this.#seen.claim === this.id; }
 
   /** @param {string} claim the id that the store has for the article; empty if it has none */

@@ -39,8 +39,9 @@ export function createClient({
   lateToken, serverChecksBase = false,
   // Members may emit any action, but not in the name of Redux.
   accept = (action) => !action.type.startsWith("@@"),
-  fetch = globalThis.fetch.bind(globalThis), locks = globalThis.navigator?.locks,
-  Channel = globalThis.BroadcastChannel, page = globalThis.document,
+  fetch = globalThis.fetch.bind(globalThis), Channel = globalThis.BroadcastChannel, page = globalThis.document,
+  // Node 24 also has Web Locks, but its clients are not the tabs of one browser.
+  locks = globalThis.window?.navigator?.locks,
 }, ready) {
   const http = new HTTPClient(url, lateToken ?? token, fetch, timeout);
   const store = new StoreBridge(key);
@@ -73,7 +74,7 @@ export function createClient({
   const replay = new WindowReplay({ http, link, deliver: (actions) => emitter.receiveAgain(actions) });
   store.watch(() => locking?.update());
   store.onRestore = () => locking?.replay();
-  const drafts = new DraftStore(store, { window: page?.defaultView, tab: visit.records, browser: fetch });
+  const drafts = new DraftStore(store, { window: page?.defaultView, tab: visit.records, locks, browser: fetch });
   const openings = new Openings({ editor, store, http }, drafts);
   let root = { [key]: store.state };
   const middleware = createMiddleware({ store, editor, emitter, replay, locking });
@@ -83,7 +84,8 @@ export function createClient({
     getState: () => (root = root[key] === store.state ? root : { [key]: store.state }),
     subscribe: (watcher) => store.watch(() => watcher()),
     open: (article, options) => openings.open(article, options),
-    whileHolding: (article, action) => whileHolding({ editor, store, http }, article, action),
+    drafts: (user) => openings.drafts(user),
+    whileHolding: (article, action, options) => whileHolding({ editor, store, http, openings }, article, action, options),
     listen: (listener) => store.listen(listener),
     whileCached: (entry, matches, apply) => followWhileCached(store, entry, matches, apply),
     save: (article, callback) => editor.save(article, callback),
@@ -103,10 +105,12 @@ export function createClient({
         openings.watch(document, signal);
         if (document.documentElement) followLanguage(document.documentElement, { http, store }, signal);
       });
+      openings.setRunning(true);
       editor.reconcile();
     },
     stop() {
       connector.stop();
+      openings.setRunning(false);
       store.isReplaceable = true;
       // Callers keep waiting if a start follows at once.
       queueMicrotask(() => {

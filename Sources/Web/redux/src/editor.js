@@ -13,7 +13,7 @@ import { findEntity } from "./reducer.js";
 import { notOpen, saveArticle } from "./save.js";
 import { articleID } from "./selectors.js";
 import { SideSessions } from "./sessions.js";
-import { ownPendingClaim } from "./status.js";
+import { articleStatus, ownPendingClaim } from "./status.js";
 import { Viewing, activityPeriod } from "./viewing.js";
 
 /** @import { ExplainedAnswer as Answer } from "../byline-redux.js" */
@@ -138,7 +138,7 @@ export class Editor {
     const saved = article.whileSaving(async () => {
       await previous;
       return await connector.exclusively(`save ${article.id}`, http.timeout, () => saveArticle(article, callback, text))
-        ?? notDone("failed", `another tab is still saving ${article.id}; try again`);
+        ?? notDone("failed", `another tab is still saving ${article.label}; try again`);
     });
     this.#lastSaves.set(article, saved);
     return saved;
@@ -191,6 +191,16 @@ export class Editor {
   lastSave(id) {
     const article = this.#articles.get(id);
     return article && this.#lastSaves.get(article);
+  }
+
+  /**
+   * Whether `open` and `whileHolding` go on without a lock by themselves.
+   * @param {string} id
+   */
+  worksWithoutDaemon(id) {
+    const { state } = this.#parts.store;
+    const wasColleagues = articleStatus(state, id).holder?.self === false;
+    return this.serverChecksBase && state.connection.status === "away" && !wasColleagues;
   }
 
   /** @param {string} id */

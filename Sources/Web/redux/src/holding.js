@@ -9,28 +9,54 @@ import { causeOf, notDone, translatedCause } from "./errors.js";
 import { revisionName } from "./form-base.js";
 import { lockPath } from "./http.js";
 import { asSentence, t } from "./language.js";
+import { noLock } from "./permits.js";
 import { articleID } from "./selectors.js";
 import { articleStatus } from "./status.js";
 
 /** @import { ExplainedAnswer as Answer, HeldAction } from "../byline-redux.js" */
 /** @import { ElementParts } from "./lock-control.js" */
+/** @import { Opening } from "./opening.js" */
+/** @import { Openings } from "./openings.js" */
 
-/** @type {(parts: ElementParts, name: unknown, action: HeldAction) => Promise<Answer>} */
-export async function whileHolding(parts, name, action) {
-  const { editor: { sessions }, store } = parts;
-  const id = articleID(name);
-  const problem = idProblem(name) ?? store.state.connection.cause;
+/** @typedef {{id: string, action: HeldAction, form: Opening | undefined, discard: boolean}} HeldTask */
+
+/**
+ * @param {ElementParts & {openings: Openings}} parts
+ * @param {unknown} name
+ * @param {HeldAction} action
+ * @param {{discard?: boolean}} [options]
+ * @returns {Promise<Answer>}
+ */
+export async function whileHolding(parts, name, action, options) {
+  const problem = idProblem(name);
   if (problem) return holdingFailure(problem);
-  const session = sessions.open();
+  const id = articleID(name);
+  const form = parts.openings.formOf(id);
+  const answer = holdAndAct(parts, { id, action, form, discard: Boolean(options?.discard) });
+  form?.writer.waitFor(answer);
+  return answer;
+}
+
+/** @type {(parts: ElementParts, task: HeldTask) => Promise<Answer>} */
+async function holdAndAct(parts, task) {
+  const { editor, store } = parts;
+  const { id } = task;
+  const { cause } = store.state.connection;
+  const session = cause ? "" : editor.sessions.open();
   try {
-    const check = await holdArticle(parts, id, session).catch((error) => holdingFailure(causeOf(error)));
-    if (check.isDone) return await actUnderLock(parts, id, { ...check.lock, session }, action);
+    const check = cause
+      ? holdingFailure(cause) : await holdArticle(parts, id, session).catch((error) => holdingFailure(causeOf(error)));
+    if (check.isDone) return await recordAction(parts, id, await runAction(task, check.lock ?? noLock), check, session);
+    if (editor.worksWithoutDaemon(id)) {
+      return { ...await runAction(task, noLock), warning: "Byline does not answer, so the article was not locked" };
+    }
+    if (cause) return check;
     const { holder, label } = articleStatus(store.state, id);
     if (holder?.self === false) return { ...check, editorText: asSentence(label) };
     const isUnconfirmed = check.outcome === "pending" || check.outcome === "unverified";
     return isUnconfirmed ? { ...check, editorText: t("Byline cannot check whether a colleague has this article.") } : check;
   } finally {
-    await sessions.end(session);
+    if (session) await editor.sessions.end(session);
   }
 }
 
@@ -47,23 +73,31 @@ async function holdArticle({ editor, http }, id, session) {
   }
 }
 
-/**
- * @param {ElementParts} parts
- * @param {string} id
- * @param {{token?: number, claim?: string, session: string}} lock
- * @param {HeldAction} action
- * @returns {Promise<Answer>}
- */
-async function actUnderLock({ http }, id, { token = 0, claim = "", session }, action) {
-  let revision;
+/** @type {(task: HeldTask, lock: {token?: number, claim?: string}) => Promise<Answer>} */
+async function runAction({ id, action, form, discard }, { token = 0, claim = "" }) {
+  // A save that is still running could bring a deleted article back.
+  const save = await (discard ? form?.writer.saving : form?.writer.save("action"));
+  if (!discard && save?.isDone === false) {
+    const editorText = t("This article has changes that are not saved. Save them, and try again.");
+    return { ...notDone("unsaved", `the action was not run, because the open form is not saved: ${save.text}`), editorText };
+  }
   try {
-    revision = revisionName(await action({ token, claim }));
+    const revision = revisionName(await action({ token, claim })) ?? null;
+    if (discard) form?.revert();
+    return { isDone: true, outcome: "done", text: `the action on ${id} is done`, revision };
   } catch (/** @type {any} */ error) {
     return { ...holdingFailure(`${error?.message ?? error}`), error };
+  } finally {
+    // This precedes the report of the revision, which would make the form read-only until it has loaded that.
+    await form?.reload("merge");
   }
-  const done = { isDone: true, outcome: "done", text: `the action on ${id} is done`, revision: revision ?? null };
-  if (revision === undefined) return done;
-  const report = await http.request("POST", lockPath(id, "saved"), { revision, claim, session })
+}
+
+/** @type {(parts: ElementParts, id: string, done: Answer, check: Answer, session: string) => Promise<Answer>} */
+async function recordAction({ http }, id, done, { lock }, session) {
+  const { revision } = done;
+  if (!revision) return done;
+  const report = await http.request("POST", lockPath(id, "saved"), { revision, claim: lock?.claim, session })
     .catch((error) => notDone("failed", causeOf(error)));
   return report.outcome === "saved" ? done : { ...done, warning: `colleagues do not know of this save: ${report.text}` };
 }

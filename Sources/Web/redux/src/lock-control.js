@@ -338,8 +338,7 @@ export class LockControl {
       if (signal.aborted) return;
       this.wasEditable = false;
       this.#hasBlockedSave = false;
-      const status = findEntity(this.#parts.store.state.editing, this.article)?.status;
-      if (status !== "refused" && status !== "lost") this.#start({ revision }, load);
+      this.#startAfterLoad(revision, load);
       this.#parts.editor.setAwaitsText(this.article, next !== null);
       this.#go(next);
     } catch (error) {
@@ -347,6 +346,27 @@ export class LockControl {
       if (!this.#losesNothing) this.#remark = loadFailureText(error);
       this.#go("load");
     }
+  }
+
+  /**
+   * Loads while the user keeps typing. It gives way to a load that locks the form.
+   * @param {() => Promise<string | undefined>} loadText gives the revision if the form's text is now based on it
+   */
+  async refresh(loadText) {
+    await this.#parts.editor.lastSave(this.article);
+    if (this.isBusy) return this.loading;
+    const load = this.#open?.beginLoad();
+    const revision = await loadText();
+    const base = this.#open?.base;
+    // A start gives the form a new id, and the server would no longer recognize a save that is still on its way.
+    const needsStart = revision !== base?.revision || base?.staleness;
+    if (revision !== undefined && needsStart && !this.#ended.signal.aborted) this.#startAfterLoad(revision, load);
+  }
+
+  /** @type {(revision: StartDetails["revision"], load: Load | undefined) => void} */
+  #startAfterLoad(revision, load) {
+    const status = findEntity(this.#parts.store.state.editing, this.article)?.status;
+    if (status !== "refused" && status !== "lost") this.#start({ revision }, load);
   }
 
   /** @param {LineVerb} verb */

@@ -1,13 +1,12 @@
-// What `byline.open` says and offers: the bar of <byline-lock>, and what became of her text.
+// What `byline.open` says and offers: the bar of <byline-lock>, and what has become of the user's text.
 
 import { asSentence, dateAndTime, joinSentences, t } from "./language.js";
 import { findEntity } from "./reducer.js";
-import { articleStatus, currentOutage } from "./status.js";
+import { articleStatus, currentOutage, newerSaveText } from "./status.js";
 
 /** @import { ArticleSnapshot, NewsroomState } from "../byline-redux.js" */
 /** @import { LockView } from "./lock-view.js" */
-
-/** @typedef {{of: "load" | "save", text: string, offersLoad?: boolean}} Failure */
+/** @import { TextState } from "./text-state.js" */
 
 /**
  * The view of an opening that claims nothing.
@@ -21,20 +20,24 @@ export function readingView(state, article, awaitsText) {
 }
 
 /**
- * @param {Pick<LockView, "text" | "choices">} view
- * @param {{restoredAt?: number, draft: ArticleSnapshot["draft"]}} text
- * @param {Failure | null} failure
+ * @param {Pick<LockView, "text" | "choices"> & Pick<ArticleSnapshot, "state">} view
+ * @param {Pick<TextState, "review" | "offered"> & Pick<ArticleSnapshot, "draft">} text
+ * @param {{load?: string, save?: string}} failures
  * @returns {Pick<ArticleSnapshot, "message" | "buttons">}
  */
-export function openingBar(view, { restoredAt, draft }, failure) {
+export function openingBar(view, { review, offered, draft }, failures) {
   const choices = new Map(view.choices);
-  const sentences = [failure?.text, view.text];
-  if (failure?.offersLoad) choices.set("load", t("Load the current text"));
-  if (restoredAt !== undefined) {
+  const isEditing = view.state === "editing";
+  const isOffered = isEditing && offered !== undefined;
+  const sentences = [failures.save, failures.load, isOffered && newerSaveText(true), view.text];
+  if (failures.save && isEditing) choices.set("save", t("Save again"));
+  if (failures.load || isOffered) choices.set("load", t("Load the current text"));
+  if (review?.restoredAt !== undefined) {
     // Translators: {moment} is a date with its time, such as "5 Jan, 17:30".
-    sentences.push(t("Your unsaved changes from {moment} were restored.", { moment: dateAndTime(restoredAt) }));
-    choices.set("revert", t("Discard my changes"));
+    sentences.push(t("Your unsaved changes from {moment} were restored.", { moment: dateAndTime(review.restoredAt) }));
   }
+  if (review?.isMerged) sentences.push(t("Your changes were merged with a newer text. Check the result before you save it."));
+  if (review) choices.set("revert", t("Discard my changes"));
   if (draft) {
     // Translators: {moment} is a date with its time, such as "5 Jan, 17:30".
     const news = t("Your unsaved text from {moment} is kept as a draft: copy what you want to keep.",

@@ -1,29 +1,29 @@
-// One article that `byline.open` has open: it loads and saves the text. LockControl decides when it is claimed and
-// loaded, and DraftText what becomes of her words.
+// One article that `byline.open` has open: its loads and its snapshot. LockControl decides when it is claimed, DraftText
+// has its text, and Writer saves it.
 
 import { abortable, safely, sleep } from "./async.js";
-import { isObject } from "./details.js";
 import { DraftText } from "./draft-text.js";
-import { translatedCause } from "./errors.js";
 import { recordedRevision, revisionName } from "./form-base.js";
-import { asSentence, joinSentences, t } from "./language.js";
+import { t } from "./language.js";
 import { LockControl, loadFailureText } from "./lock-control.js";
+import { jsonCopy } from "./merge.js";
 import { openingBar, readingView, viewersOf } from "./opening-view.js";
 import { findEntity } from "./reducer.js";
-import { notOpen } from "./save.js";
+import { articleLabel } from "./save.js";
 import { articleID } from "./selectors.js";
+import { Writer } from "./writer.js";
 
-/** @import { ArticleSnapshot, ExplainedAnswer as Answer, OpenOptions, SavePermit } from "../byline-redux.js" */
+/** @import { ArticleSnapshot, OpenOptions } from "../byline-redux.js" */
 /** @import { DraftStore } from "./draft-store.js" */
+/** @import { LoadMode } from "./draft-text.js" */
 /** @import { ElementParts } from "./lock-control.js" */
 /** @import { LockView } from "./lock-view.js" */
-/** @import { Failure } from "./opening-view.js" */
 
 /** Milliseconds after which a load has failed. */
 const loadTimeout = 60_000;
 
-/** Milliseconds that a loaded text waits for the stored drafts. */
-const draftTimeout = 1000;
+/** Milliseconds after a discard in which no other one is taken, so that a double click cannot delete two texts. */
+const discardPause = 1000;
 
 /** Milliseconds for which a message that usually ends at once is not shown. */
 const briefTime = 700;
@@ -41,9 +41,8 @@ export class Opening {
   listeners = new Set();
   /** @type {ArticleSnapshot} */
   snapshot = /** @type {any} */ ({});
-  /** @type {{edits: number, answer: Promise<Answer>} | null} */
-  saving = null;
   text;
+  writer;
   /** Those of the last caller, which a save may need after it has closed. */
   #options;
   #name;
@@ -54,12 +53,18 @@ export class Opening {
   #ended = new AbortController();
   #lastLoad = new AbortController();
   /**
+   * The last load that this class has begun by itself, while it runs.
+   * @type {Promise<unknown> | null}
+   */
+  #reloading = null;
+  /**
    * What could have changed the CMS's text when it was last loaded; null while this tab edits it.
    * @type {string | null}
    */
   #loadedAfter = null;
-  /** @type {Failure | null} */
-  #failure = null;
+  /** Why the last load has failed. */
+  #loadFailure = "";
+  #mayDiscard = true;
   /** It outlasts `mayType` until the text is replaced, because rich-text editors report late. */
   #acceptsText = false;
   /** @type {{isOver: boolean} | null} */
@@ -79,7 +84,22 @@ export class Opening {
     this.#parts = parts;
     this.isReader = Boolean(options.read);
     this.user = String(options.user ?? "");
-    this.text = new DraftText(drafts, [this.user, this.#article]);
+    this.text = new DraftText(drafts, {
+      user: this.user, id: name, title: () => this.#option("title"),
+      merge: (...values) => this.#optionsWith("merge").merge?.(...values),
+    });
+    this.writer = new Writer(this.text, {
+      article: this.#article, editor: parts.editor,
+      label: () => articleLabel(this.#article, this.#option("title")),
+      saver: () => this.#callback("save"),
+      autosave: () => this.#option("autosave"),
+      isOpen: () => this.#isOpen,
+      isEditing: () => this.#control?.view.state === "editing",
+      loading: () => this.#reloading ?? this.#control?.loading,
+      reload: (mode) => this.reload(mode),
+      onSave: () => this.#control?.noteSave(),
+      onChange: this.#update,
+    });
     this.#update();
   }
 
@@ -88,27 +108,39 @@ export class Opening {
     const { signal } = this.#ended;
     signal.addEventListener("abort", store.watch(this.#update));
     if (this.isReader) return this.#update();
-    const host = { load: () => this.#load(), isUnsaved: () => this.text.isUnsaved };
+    const host = { load: () => this.#load("replace"), isUnsaved: () => this.text.isUnsaved };
     this.#control = new LockControl(this.#article, host, this.#parts, this.#update);
-    // She has not looked at a restored draft yet, so it must not be published in her name.
-    editor.yields.set(this.#article, () => this.text.restoredAt === undefined && this.save(true));
-    this.#control.begin(false, this.#options.title);
+    editor.yields.set(this.#article, () => this.writer.save("yield"));
+    this.#control.begin(false, this.#option("title"));
   }
 
   end() {
     this.#ended.abort();
     this.#lastLoad.abort();
+    this.writer.postpone();
     this.text.write();
+    this.text.setHeld(false);
     this.#parts.editor.viewing.set(this, this.#article, false);
     if (this.#control) this.#parts.editor.yields.delete(this.#article);
     this.#control?.end();
   }
 
-  /** @param {"load" | "save"} name */
-  #optionsWith(name) {
-    const options = this.callers.find((one) => one[name]) ?? this.#options;
-    if (typeof options[name] !== "function") throw new TypeError(`the option ${name} must be a function`);
-    return /** @type {Required<OpenOptions<any, any>>} */ (options);
+  get warnsOnLeave() { return this.text.isUnsaved && this.text.isTouched && this.#option("warnOnLeave") !== false; }
+
+  get #isOpen() { return !this.#ended.signal.aborted; }
+
+  /** @param {keyof OpenOptions} name */
+  #optionsWith(name) { return this.callers.find((one) => one[name] !== undefined) ?? this.#options; }
+
+  /** @type {<Name extends keyof OpenOptions>(name: Name) => OpenOptions[Name]} */
+  #option(name) { return this.#optionsWith(name)[name]; }
+
+  /** @type {(name: "load" | "save") => (...values: unknown[]) => Promise<any>} it passes the id by itself */
+  #callback(name) {
+    const options = this.#optionsWith(name);
+    const callback = options[name];
+    if (typeof callback !== "function") throw new TypeError(`the option ${name} must be a function`);
+    return (...values) => Reflect.apply(callback, options, [this.#name, ...values]);
   }
 
   /** @param {OpenOptions<any, any>} options */
@@ -119,102 +151,87 @@ export class Opening {
 
   // MARK: What the app asks for
 
-  /** @param {unknown} value */
-  setText(value) {
-    if (value === undefined) throw new TypeError("setText needs the text; for an empty one, pass \"\" or null");
-    // A rich-text editor also reports the text that it was given.
-    const isEcho = value === this.text.value && !isObject(value);
-    if (!this.#acceptsText || isEcho) return;
-    this.text.set(value);
-    if (!this.#ended.signal.aborted) this.#control?.noteInput();
+  /** @param {unknown} change the text, or a function that makes it from the last one */
+  setText(change) {
+    if (!this.#acceptsText) return;
+    if (!this.text.set(typeof change === "function" ? change(this.text.value) : change)) return;
+    this.writer.postpone();
+    if (this.#isOpen) this.#control?.noteInput();
     this.#update();
   }
 
   revert() {
+    const { sent, offered } = this.text.state ?? {};
     this.text.revert();
+    this.writer.failure = null;
+    // The CMS may have another text than the one that the form shows now.
+    if (sent !== undefined || offered) this.reload("merge");
     this.#update();
   }
 
   /** @param {string} verb */
   async press(verb) {
-    if (this.#ended.signal.aborted || !this.snapshot.buttons.some((button) => button.verb === verb)) return;
-    if (verb === "revert") this.text.revert();
-    else if (verb === "discard") this.text.discard();
-    else if (verb === "load" && this.#isReading) await this.#load().catch(() => {});
+    if (!this.#isOpen || !this.snapshot.buttons.some((button) => button.verb === verb)) return;
+    // The control's load makes the form read-only, and leaves it so if it fails.
+    const loadsInBackground = this.#isReading || this.snapshot.mayType;
+    if (verb === "revert" || verb === "discard") this.#discard(verb);
+    else if (verb === "save") await this.writer.save("explicit", this.writer.failure?.intent);
+    else if (verb === "load" && loadsInBackground) await this.reload("replace");
     else await this.#control?.press(verb);
     this.#update();
   }
 
+  /** @param {"revert" | "discard"} verb */
+  #discard(verb) {
+    if (!this.#mayDiscard) return;
+    this.#mayDiscard = false;
+    sleep(discardPause, this.#ended.signal).then(() => { this.#mayDiscard = true; });
+    if (verb === "revert") this.revert();
+    else this.text.discard();
+  }
+
+  // MARK: Loads
+
   /**
-   * Joins a running save that has all her changes, and otherwise follows it.
-   * @param {boolean} isYield
+   * Loads without locking the form or closing a question of the bar.
+   * @param {LoadMode} mode
+   * @returns {Promise<unknown>} the error if it fails
    */
-  save(isYield) {
-    const { edits } = this.text;
-    if (this.saving?.edits === edits) return this.saving.answer;
-    const answer = this.#saveAfter(this.saving?.answer, isYield).finally(() => {
-      if (this.saving?.answer === answer) this.saving = null;
-      this.#update();
+  reload(mode) {
+    this.#loadedAfter = this.#news;
+    // Nobody is typing into a text that is only read.
+    const load = this.#isReading ? this.#load("replace") : this.#control?.refresh(() => this.#load(mode));
+    /** @type {Promise<unknown>} */
+    const reloading = Promise.resolve(load).then(() => undefined, (error) => error).finally(() => {
+      if (this.#reloading === reloading) this.#reloading = null;
     });
-    this.saving = { edits, answer };
-    this.#update();
-    return answer;
+    return this.#reloading = reloading;
   }
 
-  // MARK: Saves and loads
-
-  /** @type {(previous: Promise<Answer> | undefined, isYield: boolean) => Promise<Answer>} */
-  async #saveAfter(previous, isYield) {
-    if (previous) await previous;
-    while (this.#control?.loading) await this.#control.loading;
-    const { isUnsaved, value, edits } = this.text;
-    if (!isUnsaved) return { isDone: true, outcome: "unchanged", text: `${this.#article} has no unsaved changes` };
-    if (this.#ended.signal.aborted) return notOpen(this.#article);
-    this.#failure = null;
-    this.#control?.noteSave();
-    const answer = await this.#parts.editor.save(this.#article, (permit) => this.#store(value, edits, { ...permit, isYield }));
-    const error = /** @type {Error | undefined} */ (answer.error);
-    if ("error" in answer) {
-      const text = asSentence(t("Your text was not saved: {error}", { error: error?.message ?? error }));
-      this.#failure = { of: "save", text, offersLoad: true };
-    } else if (!answer.isDone) {
-      // In every other state, the bar says why.
-      const cause = this.#control?.view.state === "editing" && asSentence(translatedCause(answer.text));
-      this.#failure = { of: "save", text: joinSentences(t("Your text was not saved."), cause) };
-    }
-    return answer;
-  }
-
-  /** @type {(value: unknown, edits: number, permit: SavePermit & {isYield: boolean}) => Promise<string>} */
-  async #store(value, edits, permit) {
-    const base = this.text.saved;
-    const json = JSON.stringify(value);
-    // The permit has the daemon's revision if the daemon has refused to record this one.
-    const result = await this.#optionsWith("save").save(this.#name, value, { ...permit, revision: base?.revision ?? null });
-    const revision = revisionName(result);
-    if (revision === undefined) throw new TypeError("save must return the new revision, as a string or a number");
-    // After its timeout, a save may end later than a load.
-    if (base === this.text.saved) this.text.noteSave({ json, revision }, edits);
-    this.#update();
-    return revision;
-  }
-
-  /** Rejects if it fails, or if a later load replaces it. */
-  async #load() {
+  /**
+   * Rejects if it fails, or if a later load replaces it.
+   * @param {LoadMode} mode
+   * @returns {Promise<string | undefined>} the revision, unless the text is only offered
+   */
+  async #load(mode) {
+    this.#ended.signal.throwIfAborted();
     this.#lastLoad.abort();
     const controller = this.#lastLoad = new AbortController();
     const timer = setTimeout(() => controller.abort(new Error(t("the CMS has not answered for a minute"))), loadTimeout);
     this.#loadedAfter = this.#news;
-    this.#failure = null;
+    this.#loadFailure = "";
     try {
       const loaded = await abortable(this.#fetch(controller.signal), controller.signal);
       controller.signal.throwIfAborted();
       const { generation } = this.text;
-      this.text.load(loaded);
+      this.text.load(loaded, mode);
       this.#acceptsText &&= generation === this.text.generation;
-      return loaded.revision;
+      if (mode === "replace") this.writer.failure = null;
+      return this.text.state?.offered ? undefined : loaded.revision;
     } catch (error) {
-      if (controller === this.#lastLoad) this.#failure = { of: "load", text: loadFailureText(error), offersLoad: true };
+      // A save reports the failure of its own load.
+      const isPartOfSave = mode !== "replace" && this.writer.saving !== undefined;
+      if (controller === this.#lastLoad && !isPartOfSave) this.#loadFailure = loadFailureText(error);
       throw error;
     } finally {
       clearTimeout(timer);
@@ -226,14 +243,17 @@ export class Opening {
   async #fetch(signal) {
     await this.#parts.editor.lastSave(this.#article);
     signal.throwIfAborted();
-    const { text, revision } = { ...await this.#optionsWith("load").load(this.#name, signal) };
-    const loaded = { json: JSON.stringify(text), revision: revisionName(revision) ?? "" };
-    if (loaded.json === undefined || !loaded.revision) {
+    const search = this.#searchDrafts();
+    const { text, revision } = { ...await this.#callback("load")(signal) };
+    const loaded = { text: jsonCopy(text, this.text.state?.mine), revision: revisionName(revision) ?? "" };
+    if (loaded.text === undefined || !loaded.revision) {
       throw new TypeError("load must return { text, revision }, with a string or a number as the revision");
     }
-    if (!this.text.saved && !this.isReader) await Promise.race([this.text.search(this.#update), sleep(draftTimeout)]);
+    await search;
     return loaded;
   }
+
+  #searchDrafts() { return this.isReader ? undefined : this.text.search(() => this.#isOpen, this.#update); }
 
   // MARK: Following the newsroom
 
@@ -250,15 +270,18 @@ export class Opening {
   }
 
   #follow() {
-    if (this.#ended.signal.aborted || this.#control?.isBusy) return;
-    const { state } = this.snapshot;
-    this.#parts.editor.viewing.set(this, this.#article, this.#isReading);
+    if (!this.#isOpen) return;
+    const { editor } = this.#parts;
+    const { state, choices = [] } = this.#view;
+    const mayWaiveLock = choices.some(([verb]) => verb === "confirm") && !editor.find(this.#article)?.permits.isLockWaived;
+    if (mayWaiveLock && editor.worksWithoutDaemon(this.#article)) return void this.#control?.press("confirm");
+    if (this.#control?.isBusy) return;
+    editor.viewing.set(this, this.#article, this.#isReading);
     if (state === "editing") this.#loadedAfter = null;
-    if (this.#loadedAfter === this.#news) return;
-    const hasTyped = this.text.isUnsaved && this.text.restoredAt === undefined;
-    // A reader's load has no step, so that it does not close a question of the bar.
-    if (this.#isReading) this.#load().catch(() => {});
-    else if (state === "outdated" && !hasTyped) this.#control?.press("load");
+    if (this.#loadedAfter === this.#news || !this.#isReading && state !== "outdated") return;
+    const hasTyped = this.text.isUnsaved && this.text.isTouched;
+    if (this.#isReading || hasTyped) this.reload("merge");
+    else this.#control?.press("load");
   }
 
   /** @param {boolean | undefined} isBrief */
@@ -278,26 +301,26 @@ export class Opening {
   /** @returns {Omit<LockView, "state"> & Pick<ArticleSnapshot, "state">} */
   get #view() {
     if (!this.isReader) return this.#control?.view ?? { state: "waiting", text: "" };
-    return readingView(this.#parts.store.state, this.#article, !this.text.saved && !this.#failure);
+    return readingView(this.#parts.store.state, this.#article, !this.text.state && !this.#loadFailure);
   }
 
   #update = () => {
-    if (this.#ended.signal.aborted) return;
-    const { text, snapshot: last } = this;
-    const { isUnsaved } = text;
+    if (!this.#isOpen) return;
+    const { text, writer, snapshot: last } = this;
+    writer.reconcile();
     const view = this.#view;
-    const mayType = text.saved !== undefined && (view.state === "editing" || Boolean(view.allowsTyping));
+    const mayType = text.state !== undefined && (view.state === "editing" || Boolean(view.allowsTyping));
     this.#acceptsText ||= mayType;
-    if (this.#failure?.of === "save" && !isUnsaved) this.#failure = null;
-    const failure = this.#control?.isBusy ? null : this.#failure;
-    // If the article has been deleted, no load succeeds, and she still needs her words.
-    const draft = (text.saved || failure) && text.beside[0]?.shown || null;
+    const failures = this.#control?.isBusy ? {} : { load: this.#loadFailure, save: writer.failure?.text };
+    // If the article has been deleted, no load succeeds, and the user still needs the draft.
+    const draft = (text.state || failures.load) && text.beside[0]?.shown || null;
     const bar = this.#hides(view.isBrief) ? { ...view, text: "" } : view;
-    const { message, buttons } = openingBar(bar, { restoredAt: text.restoredAt, draft }, failure);
+    const { message, buttons } = openingBar(bar, { ...text.state, draft }, failures);
     const next = {
-      state: view.state, text: text.value, generation: text.generation, mayType, isUnsaved,
-      isSaving: this.saving !== null && isUnsaved, message, buttons: keptIfEqual(last.buttons, buttons),
-      draft, viewers: keptIfEqual(last.viewers, viewersOf(this.#parts.store.state, this.#article)),
+      state: view.state, text: text.value, generation: text.generation, mayType, isUnsaved: text.isUnsaved,
+      needsReview: text.state?.review !== undefined, isSaving: writer.isSaving, message,
+      buttons: keptIfEqual(last.buttons, buttons), draft,
+      viewers: keptIfEqual(last.viewers, viewersOf(this.#parts.store.state, this.#article)),
     };
     const hasChanged = Object.entries(next).some(([name, value]) => !Object.is(value, Reflect.get(last, name)));
     if (hasChanged) this.snapshot = next;
@@ -311,7 +334,7 @@ export class Opening {
     const { editor } = this.#parts;
     const { isUnsaved } = this.snapshot;
     control.wasEditable ||= this.snapshot.state === "editing";
-    if (this.text.saved || this.#failure) this.text.search(this.#update);
+    if (this.text.state || this.#loadFailure) this.#searchDrafts();
     // The control's start after a load clears the mark.
     const mark = editor.find(this.#article)?.changes.state;
     if (mark !== (isUnsaved ? "unsaved" : "unchanged")) editor.setUnsaved(this.#article, isUnsaved);

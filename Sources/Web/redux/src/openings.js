@@ -1,15 +1,24 @@
-// `byline.open`. The calls for one article share one text, because the tab has one base for it.
+// `byline.open` and `byline.drafts`. The calls for one article share one text, because the tab has one base for it.
 
+import { events } from "./actions.js";
 import { safely } from "./async.js";
-import { idProblem, isObject } from "./details.js";
+import { idProblem } from "./details.js";
 import { DraftStore } from "./draft-store.js";
+import { isEqualJSON } from "./merge.js";
 import { Opening } from "./opening.js";
 import { articleID } from "./selectors.js";
 
-/** @import { OpenArticle, OpenOptions } from "../byline-redux.js" */
+/** @import { DraftEntry, DraftList, OpenArticle, OpenOptions } from "../byline-redux.js" */
 /** @import { ElementParts } from "./lock-control.js" */
 
 /** @typedef {{opening: Opening, drafts: DraftStore, begun: Promise<void>, closed?: Promise<void>}} SharedOpening */
+
+/** @param {unknown} user */
+function userName(user) {
+  if (typeof user === "number" || typeof user === "string" && user !== "") return String(user);
+  throw new TypeError("user must be the id of the CMS's login, as a string or a number, because drafts belong to it. "
+    + "Wait until the login is known, or pass a constant if the app has no logins");
+}
 
 export class Openings {
   /**
@@ -22,6 +31,9 @@ export class Openings {
   #parts;
   #drafts;
   #passingDrafts;
+  /** @type {Window | null} */
+  #window = null;
+  #isRunning = false;
 
   /**
    * @param {ElementParts} parts
@@ -35,20 +47,93 @@ export class Openings {
 
   /** @type {(page: Document, signal: AbortSignal) => void} */
   watch(page, signal) {
-    const write = () => this.#all.forEach(({ text }) => text.write());
-    page.addEventListener("visibilitychange", () => page.hidden && write(), { signal });
-    page.defaultView?.addEventListener("pageshow", () => this.#drafts.takeOver(), { signal });
-    page.defaultView?.addEventListener("pagehide", () => {
-      write();
+    const window = page.defaultView;
+    const hide = () => this.#all.forEach(({ text, writer }) => {
+      text.write();
+      writer.flush();
+    });
+    page.addEventListener("visibilitychange", () => page.hidden && hide(), { signal });
+    window?.addEventListener("pagehide", () => {
+      hide();
       this.#drafts.handOver();
+      this.setRunning(false);
     }, { signal });
+    window?.addEventListener("pageshow", () => {
+      this.#drafts.takeOver();
+      this.setRunning(true);
+    }, { signal });
+    this.#window = window;
+  }
+
+  /**
+   * Other tabs get the drafts of a client that is stopped, and of a page in the back/forward cache.
+   * @param {boolean} isRunning
+   */
+  setRunning(isRunning) {
+    this.#isRunning = isRunning;
+    this.#reconcile();
+  }
+
+  /** Firefox does not cache a page that listens for `beforeunload`, so the listener is there only while it is needed. */
+  #reconcile = () => {
+    const openings = [...this.#all];
+    for (const { text, isReader } of openings) text.setHeld(this.#isRunning && !isReader);
+    const warns = this.#isRunning && openings.some(({ warnsOnLeave }) => warnsOnLeave);
+    this.#window?.[warns ? "addEventListener" : "removeEventListener"]("beforeunload", this.#warn);
+  };
+
+  /** @param {Event} event */
+  #warn = (event) => {
+    if ([...this.#all].some(({ warnsOnLeave }) => warnsOnLeave)) event.preventDefault();
+  };
+
+  /**
+   * The opening in which this tab edits an article.
+   * @param {string} id
+   */
+  formOf(id) { return this.#shared.get(`false ${id}`)?.opening; }
+
+  /** @type {(user: string | number) => DraftList} */
+  drafts(user) {
+    const owner = userName(user);
+    const stores = [this.#drafts, this.#passingDrafts];
+    /** @type {DraftEntry[]} */
+    let entries = [];
+    /** @type {Set<() => void>} */
+    const listeners = new Set();
+    const refresh = async () => {
+      const drafts = (await Promise.all(stores.map((store) => store.list(owner)))).flat();
+      const found = drafts.sort((one, other) => other.at - one.at)
+        .filter((draft) => draft === drafts.find((newest) => newest.owner === draft.owner))
+        .map(({ id, title = null, at }) => ({ id, title, at }));
+      if (isEqualJSON(found, entries)) return;
+      entries = found;
+      [...listeners].forEach(safely);
+    };
+    return {
+      getSnapshot: () => entries,
+      subscribe: (listener) => {
+        const call = () => listener(entries);
+        const onChange = () => void refresh();
+        // The first snapshot names the member, to whom some records belong.
+        const ends = [...stores.map((store) => store.watch(onChange)),
+          this.#parts.store.listen((action) => events.synced.match(action) && onChange())];
+        listeners.add(call);
+        call();
+        refresh();
+        return () => {
+          listeners.delete(call);
+          ends.forEach((end) => end());
+        };
+      },
+    };
   }
 
   /** @type {(name: string | number, options: OpenOptions<any, any>) => OpenArticle<any>} */
   open(name, options = /** @type {any} */ ({})) {
     const problem = idProblem(name);
     if (problem) throw new TypeError(problem);
-    if (isObject(options.user)) throw new TypeError("the option user must be the login's id, not an object");
+    if (!options.read) userName(options.user);
     const key = `${Boolean(options.read)} ${articleID(name)}`;
     const shared = this.#join(key, name, options);
     const { opening } = shared;
@@ -65,7 +150,8 @@ export class Openings {
         return () => { listeners.delete(call); };
       },
       setText: (text) => opening.setText(text),
-      save: () => opening.save(false),
+      // As an event handler, it gets an event.
+      save: (details) => opening.writer.save("explicit", details?.intent),
       revert: () => opening.revert(),
       press: (verb) => opening.press(verb),
       close: () => {
@@ -90,6 +176,7 @@ export class Openings {
     const shared = { opening, drafts, begun: Promise.resolve(last?.closed).then(() => opening.begin()) };
     this.#shared.set(key, shared);
     this.#all.add(opening);
+    opening.listeners.add(this.#reconcile);
     return shared;
   }
 
@@ -99,9 +186,13 @@ export class Openings {
    */
   async #close(key, { opening, begun }) {
     await begun;
-    while (opening.saving) await opening.saving.answer;
+    const { writer } = opening;
+    while (writer.acting) await writer.acting;
+    if (opening.callers.length === 0) writer.flush();
+    while (writer.saving ?? writer.acting) await (writer.saving ?? writer.acting);
     if (opening.callers.length > 0 || !this.#all.delete(opening)) return;
     if (this.#shared.get(key)?.opening === opening) this.#shared.delete(key);
     opening.end();
+    this.#reconcile();
   }
 }

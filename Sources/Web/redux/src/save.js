@@ -23,7 +23,7 @@ export async function saveArticle(article, callback, { edits, generation }) {
   const check = article.permits.savesWithoutLock
     ? null : await checkSave(article).catch((error) => notDone("failed", causeOf(error)));
   if (check && !(check.isDone && check.lock)) return check;
-  if (generation !== article.base.generation) return reloadedDuringSave(article.id);
+  if (generation !== article.base.generation) return reloadedDuringSave(article.label);
   const claim = check?.lock?.claim ?? article.claim;
   const { session } = article;
   const base = article.base.revision;
@@ -33,7 +33,7 @@ export async function saveArticle(article, callback, { edits, generation }) {
   const caller = new Waiters();
   const finished = caller.add(callbackTimeout, () => {
     controller.abort();
-    return notDone("failed", `saving ${article.id} takes more than a minute; check whether the CMS has your text`);
+    return notDone("failed", `saving ${article.label} takes more than a minute; check whether the CMS has your text`);
   });
   // A callback that ends after the timeout still has its revision recorded.
   (async () => callback({ ...permit, signal: controller.signal }))().then((value) => {
@@ -41,14 +41,14 @@ export async function saveArticle(article, callback, { edits, generation }) {
     article.reconcile();
     caller.resolve({ report });
   }, (error) => {
-    caller.resolve({ ...notDone("failed", `${article.id} was not saved: ${error?.message ?? error}`), error });
+    caller.resolve({ ...notDone("failed", `${article.label} was not saved: ${error?.message ?? error}`), error });
   });
   const result = await finished;
   if ("isDone" in result) return result;
   const { report } = result;
   const warning = check ? await recordingWarning(article, report) ?? check.warning : "it was saved without a lock";
   return {
-    isDone: true, outcome: "saved", text: `${article.id} is saved`, revision: report.revision ?? null,
+    isDone: true, outcome: "saved", text: `${article.label} is saved`, revision: report.revision ?? null,
     ...(warning ? { warning } : {}),
   };
 }
@@ -78,7 +78,7 @@ async function checkSave(article) {
     const { claim, base } = article;
     const { revision } = base;
     const answer = await article.ask("check", { claim, revision });
-    if (revision !== base.revision) return reloadedDuringSave(article.id);
+    if (revision !== base.revision) return reloadedDuringSave(article.label);
     base.applyCheck(answer);
     article.checkBase();
     if (article.loss) return notDone("stale", article.loss);
@@ -90,8 +90,11 @@ async function checkSave(article) {
   }
 }
 
-/** @param {string} id */
-const reloadedDuringSave = (id) => notDone("failed", `${id} was reloaded during the save; save again`);
+/** @type {(id: string, title: string | undefined) => string} */
+export const articleLabel = (id, title) => (title ? `“${title}”` : id);
+
+/** @param {string} label */
+const reloadedDuringSave = (label) => notDone("failed", `${label} was reloaded during the save; save again`);
 
 /**
  * @param {string} id

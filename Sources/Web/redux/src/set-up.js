@@ -11,11 +11,13 @@ import { signIn } from "./sign-in.js";
  * @returns {Promise<SetUpClient>}
  */
 export async function setUpByline(options = {}) {
-  const credentials = options.token === undefined ? await signIn(options) : {};
+  // A server only renders the page. A test has no `location` either, but passes its own `fetch`.
+  const isServer = !globalThis.location && !options.fetch;
+  const credentials = options.token === undefined && globalThis.location ? await signIn(options) : {};
   // The caller may set an element's `load` in its next statement.
   const byline = createClient({ ...options, ...credentials }, sleep(0));
   const store = byline.createStore(options.reducers);
   if (globalThis.customElements) byline.defineElements();
-  byline.start();
+  if (!isServer) byline.start();
   return Object.assign(byline, { store, saved: byline.saved });
 }

@@ -2,6 +2,8 @@
 
 import { request } from "./api.js";
 
+export const user = "editor";
+
 const markup = `<h2></h2>
   <byline-lock inline><textarea aria-label="Text" rows="5" autofocus></textarea></byline-lock>
   <footer><button id="close">Close</button><p id="message" role="status"></p><button id="save">Save</button></footer>`;

@@ -1,15 +1,15 @@
-// The drafts of `byline.open`. Tests/System/Canaries/test_redux_app.py has them in a browser's IndexedDB.
+// The drafts of `byline.open`. Tests/System/Web/test_open_articles.py has them in a browser's IndexedDB.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { DraftStore } from "../../../../Sources/Web/redux/src/draft-store.js";
-import { DraftText } from "../../../../Sources/Web/redux/src/draft-text.js";
-import { pass, saveAs, withOffice } from "./open-office.mjs";
+import { FakeLockManager } from "./fake-locks.mjs";
+import { createPage, has, pass, saveAs, withOffice } from "./open-office.mjs";
 
 const scene = (name, body) => test(name, (context) => withOffice((office) => body(office, context)));
 const shown = ({ now }) => [now.text, now.isUnsaved, now.draft?.text];
 
-/** She types in a new tab, which then crashes. */
+/** Types in a new tab, which then crashes. */
 async function typeAndCrash(desk, text, options) {
   const form = await desk.open(options, desk.tab());
   form.setText(text);
@@ -75,9 +75,9 @@ scene("a draft of another revision stays beside the text until she discards it",
 scene("each of several drafts is shown, and one that equals the text is not", async ({ cms, ada }) => {
   for (const text of ["One.", "Two.", "Three."]) {
     await typeAndCrash(ada, text);
-    cms.write("Two.");
-    if (text === "One.") cms.write("Other.");
+    cms.write(`After ${text}`);
   }
+  cms.write("Two.");
   const form = await reopen(ada);
   const drafts = [];
   for (; form.now.draft; await form.press("discard")) drafts.push(form.now.draft.text);
@@ -111,28 +111,83 @@ scene("a yield does not save a restored draft that she has not touched", async (
   assert.deepEqual(shown(await reopen(ada)), ["Linus's.", false, "Mine."]);
 });
 
-scene("a tab writes her words again when it closes, although another tab has discarded them", async ({ ada }) => {
+scene("a second tab gets a draft only after the first one has closed the article", async ({ cms, ada }) => {
   const first = await ada.open();
   first.setText("Mine.");
   await pass(600);
-  const second = await reopen(ada);
-  await second.press("revert");
+  const second = await ada.open({ autosave: 100 }, ada.tab());
+  assert.deepEqual(shown(second), ["First.", false, undefined]);
   await first.close();
-  await second.close();
-  assert.deepEqual(shown(await reopen(ada)), ["Mine.", true, undefined]);
+  assert.deepEqual([shown(second), cms.saves], [["Mine.", true, undefined], []]);
+  assert.deepEqual(shown(await reopen(ada)), ["First.", false, undefined]);
 });
 
-scene("a page that is hidden after its pagehide leaves one draft", async () => {
-  const drafts = new DraftStore({ state: { self: { member: "ada" } }, listen() {} });
-  const text = new DraftText(drafts, ["budget"]);
-  const read = () => drafts.read('["ada","budget"]');
-  text.load({ json: '"First."', revision: "1" });
-  text.set("Mine.");
-  text.write();
-  const [handedOver] = await read();
-  text.write();
-  drafts.replace(undefined, handedOver);
-  assert.deepEqual((await read()).map(({ json }) => json), ['"Mine."']);
+scene("a draft is merged with a colleague's changes to other fields, and needs a review", async ({ cms, ada }) => {
+  cms.stored.text = { title: "A", body: "B" };
+  await typeAndCrash(ada, { title: "A", body: "Mine" });
+  cms.write({ title: "Theirs", body: "B" });
+  const form = await reopen(ada, { autosave: 100 });
+  await pass(5000);
+  has(form, { text: { title: "Theirs", body: "Mine" }, needsReview: true, draft: null });
+  assert.match(form.now.message, /were restored\. Your changes were merged with a newer text\./);
+  assert.deepEqual(cms.saves, []);
+  form.setText((old) => ({ ...old, body: "Mine, checked" }));
+  await pass(500);
+  assert.deepEqual(cms.stored.text, { title: "Theirs", body: "Mine, checked" });
+});
+
+scene("a draft with a conflict has its base and its paths, and ends when the CMS has its changes", async ({ cms, ada }) => {
+  const base = cms.stored.text = { title: "A", seo: { slug: "a" } };
+  await typeAndCrash(ada, { title: "A", seo: { slug: "mine" } });
+  cms.write({ title: "B", seo: { slug: "theirs" } });
+  const form = await reopen(ada);
+  const { text, at, ...rest } = form.now.draft;
+  assert.deepEqual([text.seo.slug, at > 0, rest], ["mine", true, { base, conflicts: ["seo.slug"] }]);
+  form.setText({ title: "B", seo: { slug: "mine" } });
+  await form.save();
+  has(form, { draft: null, message: "" });
+});
+
+scene("a draft knows the save that was on its way when the tab crashed", async ({ cms, ada }) => {
+  const form = await ada.open();
+  cms.hold();
+  form.setText("One");
+  await form.save();
+  form.setText("One two");
+  await pass(600);
+  form.byline.stop();
+  cms.resume();
+  assert.deepEqual(shown(await reopen(ada)), ["One two", true, undefined]);
+});
+
+scene("a double click discards only one draft", async ({ cms, ada }) => {
+  for (const text of ["One.", "Two."]) {
+    await typeAndCrash(ada, text);
+    cms.write(`After ${text}`);
+  }
+  const form = ada.tab().open("budget", { user: 1, load: () => cms.stored });
+  await pass(300);
+  for (const [pause, draft] of [[900, "One."], [200, "One."], [0, undefined]]) {
+    form.press("discard");
+    await pass(pause);
+    assert.equal(form.getSnapshot().draft?.text, draft);
+  }
+});
+
+scene("the list has each article of a login once, with drafts that are only in memory", async ({ cms, ada }) => {
+  for (const text of ["One.", "Two."]) {
+    await typeAndCrash(ada, text, { title: text });
+    cms.write(`After ${text}`);
+  }
+  const byline = ada.tab();
+  const list = byline.drafts(1);
+  list.subscribe(() => {});
+  const passing = byline.open(7, { user: 1, drafts: false, load: () => cms.stored });
+  await pass(300);
+  passing.setText("Private.");
+  await pass(600);
+  assert.deepEqual(list.getSnapshot().map(({ id, title }) => [id, title]), [[7, null], ["budget", "Two."]]);
+  assert.throws(() => byline.drafts(), TypeError);
 });
 
 scene("another login gets no draft, even if it replaces hers at once", async ({ cms, ada }) => {
@@ -147,17 +202,6 @@ scene("another login gets no draft, even if it replaces hers at once", async ({ 
   assert.deepEqual([shown(other), other.now.state], [["First.", false, undefined], "editing"]);
   await other.close();
   assert.deepEqual(shown(await ada.open(options("7"))), ["Mine.", true, undefined]);
-});
-
-scene("another member in that browser gets no draft", async ({ ada, grace }) => {
-  let { member } = ada;
-  const browser = { fetch: (...values) => member.fetch(...values) };
-  const form = await ada.open({}, ada.tab(browser));
-  form.setText("Mine.");
-  await form.close();
-  form.byline.stop();
-  ({ member } = grace);
-  assert.deepEqual(shown(await grace.open({}, grace.tab(browser))), ["First.", false, undefined]);
 });
 
 scene("with drafts: false, a draft lasts only as long as the page", async ({ ada }) => {
@@ -181,38 +225,86 @@ scene("a draft ends after 45 days", async ({ ada }, context) => {
   Date.now = now;
 });
 
+/** The first page of another tab, or with `items` the next page of that tab. Its drafts are its own. */
+function openPage(desk, window, options) {
+  const page = createPage(window);
+  return Object.assign(desk.tab({ page, fetch: (...values) => desk.member.fetch(...values), ...options }), { page });
+}
+
+/** Leaves a draft in the tab's session storage, and returns that. */
+async function typeAndLeave(desk, window) {
+  const items = new Map();
+  const form = await desk.open({}, openPage(desk, { items, ...window }));
+  form.setText("Mine.");
+  form.byline.page.fire("pagehide");
+  form.byline.page.hide();
+  await pass();
+  return items;
+}
+
+scene("a page that is hidden after its pagehide leaves one draft", async ({ ada }) => {
+  const items = await typeAndLeave(ada);
+  assert.deepEqual(shown(await ada.open({}, openPage(ada, { items }))), ["Mine.", true, undefined]);
+});
+
+scene("if IndexedDB fails, the next page of the tab gets the draft, also without a daemon", async ({ ada }, context) => {
+  const { mock: warnings } = context.mock.method(console, "warn", () => {});
+  const indexedDB = { open() { throw new Error("blocked"); } };
+  const items = await typeAndLeave(ada, { indexedDB });
+  ada.member.stopDaemon();
+  const next = await ada.open({}, openPage(ada, { items, indexedDB }));
+  await pass(11_000);
+  assert.deepEqual(shown(next), ["Mine.", true, undefined]);
+  assert.match(warnings.calls[0].arguments[0], /IndexedDB failed: Error: blocked/);
+});
+
+scene("if IndexedDB hangs, the form opens after a second, with the drafts that are in memory", async ({ ada }) => {
+  const items = await typeAndLeave(ada);
+  const form = await ada.open({}, openPage(ada, { items, indexedDB: { open: () => ({}) } }));
+  await pass(900);
+  has(form, { text: "Mine.", mayType: true });
+});
+
 for (const types of [false, true]) {
-  scene(`a late draft ${types ? "goes beside what she has typed" : "returns if she has not typed"}`, async ({ ada }, context) => {
-    await typeAndCrash(ada, "Mine.");
-    const { read } = DraftStore.prototype;
-    context.mock.method(DraftStore.prototype, "read", async function (owner) {
-      await new Promise((resolve) => { setTimeout(resolve, 3000); });
-      return read.call(this, owner);
-    });
-    const form = await reopen(ada);
-    await pass(1200);
-    assert.ok(form.now.mayType);
+  scene(`a late draft ${types ? "goes beside what the user has typed" : "returns if the user has not typed"}`, async ({ ada }) => {
+    const items = await typeAndLeave(ada);
+    const [[key]] = JSON.parse(items.get("byline-record drafts")).value.filter(([, record]) => record);
+    const manager = new FakeLockManager();
+    const other = manager.client();
+    other.request(`byline-drafts ${key.split(" ")[0]}`, {}, () => new Promise(() => {}));
+    const form = await ada.open({}, openPage(ada, { items }, { locks: manager.client(), Channel: null }));
+    assert.deepEqual(shown(form), ["First.", false, undefined]);
     if (types) form.setText("Typed.");
-    await pass(2000);
+    other.end();
+    for (let turn = 0; turn < 3; turn += 1) await pass();
     assert.deepEqual(shown(form), types ? ["Typed.", true, "Mine."] : ["Mine.", true, undefined]);
   });
 }
 
-scene("if IndexedDB fails, the next page of the tab gets her draft, also without a daemon", async ({ ada }, context) => {
-  const { mock: warnings } = context.mock.method(console, "warn", () => {});
-  const items = new Map();
-  const sessionStorage = { getItem: (key) => items.get(key) ?? null, setItem: (key, value) => items.set(key, value) };
-  function openPage() {
-    const indexedDB = { open() { throw new Error("blocked"); } };
-    const page = Object.assign(new EventTarget(), { defaultView: Object.assign(new EventTarget(), { sessionStorage, indexedDB }) });
-    return Object.assign(ada.tab({ page, fetch: (...values) => ada.daemon.fetch(...values) }), { window: page.defaultView });
-  }
-  const form = await ada.open({}, openPage());
-  form.setText("Mine.");
-  form.byline.window.dispatchEvent(new Event("pagehide"));
-  ada.daemon.break();
-  const next = await ada.open({}, openPage());
-  await pass(11_000);
-  assert.deepEqual(shown(next), ["Mine.", true, undefined]);
-  assert.match(warnings.calls[0].arguments[0], /IndexedDB failed: Error: blocked/);
+/** What the module of 0.22.0 left in a tab's session storage. The file says how it was recorded. */
+const { storage, at } = JSON.parse(readFileSync(new URL("drafts-0.22.0.json", import.meta.url)));
+
+function oldScene(name, body) {
+  scene(name, (office, context) => {
+    const { now } = Date;
+    const shift = at - now();
+    context.mock.method(Date, "now", () => now() + shift);
+    const open = (desk, options) => desk.open(options, openPage(desk, { items: new Map(Object.entries(storage)) }));
+    return body({ ...office, open });
+  });
+}
+
+oldScene("a draft of 0.22.0 returns onto its revision, for its user or for any if it had none", async ({ cms, ada, open }) => {
+  cms.stored.text = { title: "A", body: "B", kicker: "Deleted in the draft" };
+  const form = await open(ada, { user: 7 });
+  has(form, { text: { title: "A", body: "With user 7" }, needsReview: true });
+  assert.equal(form.now.draft.text.body, "Without a user");
+  has(await open(ada, { user: 8 }), { text: { title: "A", body: "Without a user" }, draft: null });
+});
+
+oldScene("a draft of 0.22.0 is not merged into another revision, or shown to another member", async ({ cms, ada, grace, open }) => {
+  cms.write({ title: "A" });
+  const form = await open(ada, { user: 8 });
+  assert.deepEqual([shown(form), form.now.draft.base], [[{ title: "A" }, false, { title: "A", body: "Without a user" }], undefined]);
+  assert.equal((await open(grace, { user: 7 })).now.draft, null);
 });

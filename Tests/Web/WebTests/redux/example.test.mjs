@@ -34,7 +34,7 @@ test("a page whose daemon is out of touch with the newsroom says so, and lists n
     createElement: () => ({ classList: { toggle() {} } }),
   };
   context.after(() => delete globalThis.document);
-  setUpList(store.byline, store, () => {});
+  setUpList(store.byline, store, store.byline.drafts(1), () => {});
   function shown(situation) {
     store.dispatch(events.synced(snapshots[situation]));
     return [elements["#status"].textContent, elements["#cause"].textContent, elements["#people"].children.length];

@@ -1,13 +1,13 @@
-// Runs the last release's JavaScript tests, unchanged, on this tree's module: node last-release.mjs [COMMIT]
+// Runs the last release's JavaScript tests on this tree's module: node last-release.mjs [COMMIT]
 // Tests/Releases/README.md describes it.
 
 import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, realpathSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename } from "node:path";
 import { run } from "node:test";
 import { fileURLToPath } from "node:url";
-import { excuses, reasons } from "./last-release-excuses.mjs";
+import { adaptations, excuses, reasons } from "./last-release-excuses.mjs";
 
 const root = fileURLToPath(new URL("../../../..", import.meta.url));
 const library = "Sources/Web/redux";
@@ -61,6 +61,13 @@ function judge(release, { passes, failures }) {
   return problems.length === 0;
 }
 
+/** Makes a release's helpers follow the changelog's steps, so that their tests still run. */
+function adaptHelpers(release, folder) {
+  for (const [file, old, replacement] of adaptations[release] ?? []) {
+    writeFileSync(`${folder}/${file}`, readFileSync(`${folder}/${file}`, "utf8").replace(old, replacement));
+  }
+}
+
 async function testWith(commit) {
   const tree = realpathSync(mkdtempSync(`${tmpdir()}/byline-release-`));
   try {
@@ -70,7 +77,9 @@ async function testWith(commit) {
     rmSync(`${tree}/${library}`, { recursive: true });
     cpSync(`${root}/${library}`, `${tree}/${library}`, { recursive: true });
     const folders = ["Tests/Web/WebTests/redux", "Tests/WebTests/redux"].map((path) => `${tree}/${path}`);
-    return judge(version, await runTests(folders.find(existsSync)));
+    const folder = folders.find(existsSync);
+    adaptHelpers(version, folder);
+    return judge(version, await runTests(folder));
   } finally {
     rmSync(tree, { recursive: true });
   }

@@ -1,6 +1,7 @@
 // What the manual's examples take for granted. The Redux types have the shapes of Redux 5 and RTK 2.
 
 import type * as module from "byline-redux";
+import type * as hooks from "byline-redux/react";
 
 type Action = { type: string };
 interface UnknownAction extends Action { [more: string]: unknown }
@@ -12,6 +13,7 @@ interface Store { dispatch: Dispatch; getState(): any; subscribe(listener: () =>
 type Article = { id: string; text: string; revision: number };
 
 declare global {
+  const { useArticle }: typeof hooks;
   const { converge, createByline, emitAction, events, setUpByline, signIn }: typeof module;
 
   function createStore(reducer: Reducer, enhancer?: unknown): Store;

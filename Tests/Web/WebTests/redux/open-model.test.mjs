@@ -1,4 +1,5 @@
-// Three tabs of two editors use `byline.open` at random, with slow and failing loads and saves.
+// Three tabs of two editors use `byline.open` at random: they type into several fields, save, publish and crash. Loads
+// and saves are slow, fail or lose their answers, and the server normalizes what it stores.
 // BYLINE_MODEL_SEEDS sets the number of seeds.
 
 import assert from "node:assert/strict";
@@ -18,74 +19,121 @@ function randomFrom(seed) {
   };
 }
 
-const wordsOf = (text) => text.split(" ").filter(Boolean);
+const fields = ["title", "lead", "body"];
+const wordsOf = (text) => fields.flatMap((field) => text?.[field].split(" ").filter(Boolean) ?? []);
+
+/** One page. It has reviewed the words that its form showed when the user last typed or asked for a save. */
+class Tab {
+  reviewed = new Set();
+  isAlive = true;
+
+  constructor(desk, name) { Object.assign(this, { desk, name, byline: desk.tab() }); }
+
+  get now() { return this.form.getSnapshot(); }
+
+  review() { wordsOf(this.now.text).forEach((word) => this.reviewed.add(word)); }
+}
 
 /** A text only grows, so a save that lacks a stored word has overwritten a newer text. */
 class Day {
-  stored = { text: "", revision: 1 };
+  stored = { text: { title: "", lead: "", body: "", length: 0 }, revision: 1 };
   typed = [];
   faults = [];
   log = [];
-  saves = 0;
+  counts = { saves: 0, autosaves: 0, publications: 0, merges: 0, drafts: 0 };
   isCalm = false;
 
-  constructor(seed) { this.random = randomFrom(seed); }
+  constructor(seed) {
+    this.random = randomFrom(seed);
+    this.returnsText = seed % 3 > 0;
+  }
 
   pick(items) { return items[this.random(items.length)]; }
 
-  /** One way of a request. */
-  async travel() {
+  /** One way of a request. A page that has crashed sends and receives nothing. */
+  async travel(tab) {
+    if (!tab.isAlive) await new Promise(() => {});
     if (this.isCalm) return;
     await new Promise((resolve) => { setTimeout(resolve, this.pick([1, 1, 40, 700, 4000])); });
     if (this.random(12) === 0) throw new Error("the network fails");
   }
 
-  async load() {
-    await this.travel();
-    const { text, revision } = this.stored;
-    await this.travel();
+  async load(tab) {
+    await this.travel(tab);
+    const { text, revision } = structuredClone(this.stored);
+    await this.travel(tab);
     return { text, revision };
   }
 
-  async save(_, text, permit) {
-    await this.travel();
+  /** Trims each field, and counts the words. */
+  store(text, writer) {
+    const trimmed = Object.fromEntries(fields.map((field) => [field, text[field].trim()]));
+    this.stored = { text: { ...trimmed, length: wordsOf(text).length }, revision: this.stored.revision + 1, ...writer };
+  }
+
+  async save(tab, text, permit) {
+    const words = wordsOf(text);
+    const unreviewed = words.filter((word) => !tab.reviewed.has(word));
+    await this.travel(tab);
     if (!mayStore(this.stored, permit)) throw new Error("the CMS has a newer text");
-    const erased = wordsOf(this.stored.text).filter((word) => !wordsOf(text).includes(word));
+    const erased = wordsOf(this.stored.text).filter((word) => !words.includes(word));
     if (erased.length > 0) this.faults.push(`a save erased ${erased}`);
-    const revision = this.stored.revision + 1;
-    this.stored = { text, revision, form: permit.form, sequence: permit.sequence, formRevision: revision };
-    this.saves += 1;
-    await this.travel();
-    return revision;
+    if (unreviewed.length > 0) this.faults.push(`${tab.name} saved ${unreviewed} without a review`);
+    this.store(text, { form: permit.form, sequence: permit.sequence, formRevision: this.stored.revision + 1 });
+    this.counts[permit.intent ? "publications" : permit.isAutosave ? "autosaves" : "saves"] += 1;
+    const stored = structuredClone(this.stored);
+    await this.travel(tab);
+    return this.returnsText ? stored : stored.revision;
   }
 
   open(tab) {
-    const isAlive = (byline) => byline === tab.byline;
-    const { byline } = tab;
-    // A page that has crashed runs no more code.
-    const unlessCrashed = (name) => (...values) => this[name](...values).finally(() => isAlive(byline) || new Promise(() => {}));
-    tab.form = byline.open("budget", { load: unlessCrashed("load"), save: unlessCrashed("save") });
+    const form = tab.form = tab.byline.open("budget", {
+      user: tab.desk.member.editor, autosave: this.pick([undefined, 300, 2000]),
+      load: () => this.load(tab), save: (_, text, permit) => this.save(tab, text, permit),
+    });
+    let wasMerged = false;
+    form.subscribe(({ message }) => {
+      const isMerged = message.includes("were merged");
+      if (isMerged && !wasMerged) this.counts.merges += 1;
+      wasMerged = isMerged;
+    });
   }
 
-  type({ desk, form }) {
-    const { mayType, text } = form.getSnapshot();
-    if (!mayType) return;
-    const word = `w${this.typed.length}`;
-    this.typed.push({ word, desk });
-    form.setText(`${text} ${word}`);
+  /** Each word ends with a space, which the server trims. */
+  type(tab) {
+    if (!tab.now.mayType) return;
+    const [word, field] = [`w${this.typed.length}`, this.pick(fields)];
+    this.typed.push({ word, desk: tab.desk });
+    tab.form.setText((text) => ({ ...text, [field]: `${text[field]} ${word} ` }));
+    tab.review();
   }
 
-  /** She never discards her words. */
-  press({ form }) {
-    form.press(this.pick(form.getSnapshot().buttons.map(({ verb }) => verb).filter((verb) => !["revert", "discard"].includes(verb))));
+  /** The user never discards anything. */
+  press(tab) {
+    const verb = this.pick(tab.now.buttons.map(({ verb }) => verb).filter((one) => !["revert", "discard"].includes(one)));
+    if (verb === "save") tab.review();
+    tab.form.press(verb);
   }
 
-  async step(tab, linus) {
+  async step(tabs, linus) {
+    const place = this.random(tabs.length);
+    const tab = tabs[place];
     const { desk } = tab;
+    const save = (intent) => {
+      tab.review();
+      tab.form.save({ intent });
+    };
+    const write = () => {
+      const { text, revision } = this.stored;
+      const field = this.pick(fields);
+      this.store({ ...text, [field]: `${text[field]} i${revision}` });
+      return this.stored.revision;
+    };
     const moves = {
-      type: () => this.type(tab), save: () => void tab.form.save(), press: () => this.press(tab),
+      type: () => this.type(tab), save: () => save(), publish: () => save("publish"), press: () => this.press(tab),
       yield: () => linus.requestYield("budget"),
-      import: () => { this.stored = { text: `${this.stored.text} i${this.stored.revision}`, revision: this.stored.revision + 1 }; },
+      import: write,
+      action: () => void tab.byline.whileHolding("budget", write),
       reopen: async () => {
         tab.form.close();
         await pass(this.pick([0, 50]));
@@ -93,29 +141,34 @@ class Day {
       },
       crash: async () => {
         await pass(600);
+        tab.isAlive = false;
         tab.byline.stop();
-        tab.byline = desk.tab();
-        this.open(tab);
+        this.open(tabs[place] = new Tab(desk, tab.name));
       },
       outage: async () => {
-        desk.daemon.break();
+        desk.member.stopDaemon();
         await pass(this.pick([300, 3000]));
         this.type(tab);
-        desk.daemon.mend();
+        desk.member.startDaemon();
       },
     };
-    const move = this.pick([...Object.keys(moves), ...Array(4).fill(["type", "press"]).flat(), "save", "save"]);
-    this.log.push(`${tab.name} ${move} in ${tab.form.getSnapshot().state}`);
+    const move = this.pick([...Object.keys(moves), ...Array(5).fill(["type", "press"]).flat(), "save"]);
+    this.log.push(`${tab.name} ${move} in ${tab.now.state}`);
     await moves[move]();
     await pass(this.pick([1, 30, 400, 3000]));
   }
 
-  /** Returns the words that an editor finds in the article and in her drafts. */
+  /** Returns the words that an editor finds in the article and in the drafts. */
   async findWords(desk) {
-    const form = desk.tab().open("budget", { load: () => this.load() });
+    const tab = new Tab(desk);
+    tab.form = tab.byline.open("budget", { user: desk.member.editor, load: () => this.load(tab) });
     await pass(3000);
-    const texts = [this.stored.text, form.getSnapshot().text];
-    for (; form.getSnapshot().draft; await form.press("discard")) texts.push(form.getSnapshot().draft.text);
+    const texts = [this.stored.text, tab.now.text];
+    for (; tab.now.draft; await pass(1100)) {
+      texts.push(tab.now.draft.text);
+      this.counts.drafts += 1;
+      tab.form.press("discard");
+    }
     return texts.flatMap(wordsOf);
   }
 }
@@ -123,12 +176,12 @@ class Day {
 async function play(seed) {
   const day = new Day(seed);
   await withOffice(async ({ ada, grace, linus }) => {
-    const tabs = [ada, ada, grace].map((desk, place) => ({ desk, byline: desk.tab(), name: `tab ${place}` }));
+    const tabs = [ada, ada, grace].map((desk, place) => new Tab(desk, `tab ${place}`));
     tabs.forEach((tab) => day.open(tab));
-    for (let step = 0; step < steps; step += 1) await day.step(day.pick(tabs), linus);
+    for (let step = 0; step < steps; step += 1) await day.step(tabs, linus);
     day.isCalm = true;
     for (const { form } of tabs) form.close();
-    await pass(20_000);
+    await pass(30_000);
     for (const desk of [ada, grace]) {
       const found = await day.findWords(desk);
       const lost = day.typed.filter((one) => one.desk === desk && !found.includes(one.word));
@@ -138,23 +191,40 @@ async function play(seed) {
   return day;
 }
 
-test("no typed word is lost, and no save overwrites a newer text", async () => {
-  let saves = 0;
+test("no typed word is lost, no save overwrites a newer text, and nothing unreviewed is saved", async () => {
+  const totals = {};
   for (let seed = 1; seed <= seeds; seed += 1) {
     const day = await play(seed);
     assert.deepEqual(day.faults, [], `seed ${seed}: ${day.faults}\n${day.log.join("\n")}`);
-    saves += day.saves;
+    for (const [name, count] of Object.entries(day.counts)) totals[name] = (totals[name] ?? 0) + count;
   }
-  assert.ok(saves > seeds / 2, `only ${saves} saves`);
+  assert.ok(Object.values(totals).every((count) => count > seeds / 4), `too little has happened: ${JSON.stringify(totals)}`);
 });
 
-test("the model fails if her text returns onto any revision", async (context) => {
-  const { load } = DraftText.prototype;
-  context.mock.method(DraftText.prototype, "load", function (loaded) {
-    if (this.saved) this.saved.revision = loaded.revision;
-    load.call(this, loaded);
+/** Each replaces `DraftText.prototype.load`, and gets the real one. */
+const plantedFaults = {
+  "a load takes every revision for the form's own": [/a save erased/, (text, load, theirs) => {
+    if (text.state) text.state = { ...text.state, base: { ...text.state.base, text: theirs.text, revision: theirs.revision } };
+    load();
+  }],
+  "a conflict leaves no draft": [/were lost/, (text, load) => {
+    const { length } = text.beside;
+    load();
+    if (text.beside.length > length) text.discard();
+  }],
+  "a merge needs no review": [/without a review/, (text, load) => {
+    load();
+    text.noteReview();
+  }],
+};
+for (const [name, [expected, plant]] of Object.entries(plantedFaults)) {
+  test(`the model fails if ${name}`, async (context) => {
+    const { load } = DraftText.prototype;
+    context.mock.method(DraftText.prototype, "load", function (theirs, mode) {
+      plant(this, () => load.call(this, theirs, mode), theirs);
+    });
+    let faults = "";
+    for (let seed = 1; seed <= 200 && !expected.test(faults); seed += 1) faults = (await play(seed)).faults.join();
+    assert.match(faults, expected);
   });
-  let faults = [];
-  for (let seed = 1; seed <= 200 && faults.length === 0; seed += 1) ({ faults } = await play(seed));
-  assert.match(faults.join(), /a save erased/);
-});
+}

@@ -2,10 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pass, saveAs, settled, withOffice } from "./open-office.mjs";
-
-const has = ({ now }, expected) =>
-  assert.deepEqual(Object.fromEntries(Object.keys(expected).map((name) => [name, now[name]])), expected);
+import { createPage, has, pass, saveAs, settled, withOffice } from "./open-office.mjs";
 
 for (const serverChecksBase of [false, true]) {
   const scene = (name, body) =>
@@ -14,7 +11,7 @@ for (const serverChecksBase of [false, true]) {
   scene("an article is claimed, loaded once, saved and released", async ({ cms, ada }) => {
     const form = await ada.open({ title: "Budget passes" });
     assert.deepEqual(form.now, { state: "editing", text: "First.", generation: 1, mayType: true, isUnsaved: false,
-      isSaving: false, message: "", buttons: [], draft: null, viewers: [] });
+      needsReview: false, isSaving: false, message: "", buttons: [], draft: null, viewers: [] });
     assert.deepEqual([ada.lock.title, ada.lock.changes.state, (await form.save()).outcome], ["Budget passes", "unchanged", "unchanged"]);
     for (const text of ["Second.", "Third."]) {
       form.setText(text);
@@ -126,7 +123,8 @@ for (const serverChecksBase of [false, true]) {
     form.setText("Mine.");
     cms.write("Imported.");
     assert.equal((await form.save()).isDone, false);
-    has(form, { text: "Mine.", isUnsaved: true, message: "Your text was not saved: the CMS has a newer text." });
+    has(form, { text: "Mine.", isUnsaved: true, mayType: true });
+    assert.equal(form.now.message, "Your text was not saved: the CMS has a newer text. A newer text has been saved.");
     await form.press("load");
     has(form, { state: "editing", text: "Imported.", generation: 2, isUnsaved: false });
     assert.deepEqual([form.now.draft.text, form.verbs], ["Mine.", ["discard"]]);
@@ -141,7 +139,6 @@ for (const serverChecksBase of [false, true]) {
     await form.save();
     cms.resume();
     await settled(held[0](new Error("timeout")));
-    await form.press("load");
     has(form, { state: "editing", text: "Mine.", isUnsaved: false, draft: null, message: "" });
   });
 
@@ -158,35 +155,35 @@ for (const serverChecksBase of [false, true]) {
     await second.press("load");
     assert.deepEqual([second.now.text, second.now.draft.text], ["Third.", "Elsewhere."]);
   });
-
-  scene("she keeps typing during an outage, and saves after it", async ({ cms, ada }) => {
-    const form = await ada.open();
-    ada.daemon.break();
-    await pass(500);
-    form.setText("Offline.");
-    has(form, { state: "offline", mayType: true });
-    assert.equal((await settled(form.beginSave(), 4000)).isDone, false);
-    assert.match(form.now.message, /^Your text was not saved\. Byline is not running/);
-    ada.daemon.mend();
-    await pass(6000);
-    await form.save();
-    assert.deepEqual([cms.stored.text, form.now.message], ["Offline.", ""]);
-  });
-
-  scene("an article that was opened during an outage is loaded again under its lock", async ({ cms, ada }) => {
-    ada.daemon.break();
-    const form = await ada.open();
-    await pass(11_000);
-    has(form, { state: "offline", text: "First.", mayType: false });
-    assert.deepEqual(form.verbs, serverChecksBase ? ["confirm"] : []);
-    cms.write("Newer.");
-    ada.daemon.mend();
-    await pass(6000);
-    has(form, { state: "editing", text: "Newer." });
-  });
 }
 
 const scene = (name, body) => test(name, () => withOffice(body));
+
+scene("the user keeps typing during an outage, and saves after it", async ({ cms, ada }) => {
+  const form = await ada.open();
+  ada.member.stopDaemon();
+  await pass(500);
+  form.setText("Offline.");
+  has(form, { state: "offline", mayType: true });
+  assert.equal((await settled(form.beginSave(), 4000)).isDone, false);
+  assert.match(form.now.message, /^Your text was not saved\. Byline is not running/);
+  ada.member.startDaemon();
+  await pass(6000);
+  await form.save();
+  assert.deepEqual([cms.stored.text, form.now.message], ["Offline.", ""]);
+});
+
+scene("an article that was opened during an outage is loaded again under its lock", async ({ cms, ada }) => {
+  ada.member.stopDaemon();
+  const form = await ada.open();
+  await pass(11_000);
+  has(form, { state: "offline", text: "First.", mayType: false });
+  assert.deepEqual(form.verbs, []);
+  cms.write("Newer.");
+  ada.member.startDaemon();
+  await pass(6000);
+  has(form, { state: "editing", text: "Newer." });
+});
 
 scene("a repeated save joins the running one, and typing during it stays unsaved", async ({ cms, ada }) => {
   const form = await ada.open();
@@ -225,7 +222,7 @@ scene("a load fails after a minute", async ({ cms, ada }) => {
 
 scene("openings of one article share their text, and StrictMode claims and loads once", async ({ cms, ada }) => {
   const byline = ada.tab();
-  byline.open("budget", cms).close();
+  byline.open("budget", { user: 1, load: assert.fail }).close();
   const [first, second] = [await ada.open(), await ada.open({ save: undefined })];
   const { claim } = ada.lock;
   const texts = [];
@@ -282,7 +279,7 @@ scene("a verb that is not offered does nothing", async ({ ada, linus }) => {
   assert.deepEqual([form.now.state, ada.lock.holder.editor], ["locked", "Linus"]);
 });
 
-scene("an object counts as changed, and revert undoes a change in place", async ({ cms, ada }) => {
+scene("an object may be changed in place, and revert undoes that", async ({ cms, ada }) => {
   cms.stored.text = { title: "A" };
   const form = await ada.open();
   form.now.text.title = "B";
@@ -301,7 +298,7 @@ scene("a bad load or save names its cause, and loses nothing", async ({ ada }) =
     await form.close();
   }
   for (const [save, cause] of [[undefined, /option save must be a function/], [() => {}, /save must return the new revision/],
-    [() => ({ revision: 2 }), /save must return/]]) {
+    [() => ({ text: "Mine." }), /save must return/]]) {
     const form = await ada.open({ save });
     form.setText("Mine.");
     assert.equal((await form.save()).isDone, false);
@@ -309,5 +306,89 @@ scene("a bad load or save names its cause, and loses nothing", async ({ ada }) =
     await form.close();
   }
   has(await ada.open(), { text: "Mine.", isUnsaved: true });
-  for (const id of [undefined, "", "..", {}]) assert.throws(() => ada.clients[0].open(id, {}), /id/);
+  for (const id of [undefined, "", "..", {}]) assert.throws(() => ada.clients[0].open(id, { user: 1 }), /id/);
+});
+
+scene("user is required, except for reading", async ({ ada }) => {
+  for (const user of [undefined, null, "", { id: 1 }]) {
+    await assert.rejects(ada.open({ user }), { name: "TypeError", message: /pass a constant if the app has no logins/ });
+  }
+  has(await ada.open({ user: undefined, read: true }), { text: "First." });
+  has(await ada.open({ user: 0 }), { mayType: true });
+});
+
+scene("setText takes an updater, ignores an equal text, and throws for one that is not JSON", async ({ cms, ada }) => {
+  cms.stored.text = { title: "A", body: "B" };
+  const form = await ada.open();
+  const before = form.now;
+  form.setText({ body: "B", title: "A", cursor: undefined });
+  const cycle = {};
+  cycle.self = cycle;
+  for (const text of [undefined, cycle, { count: 1n }]) assert.throws(() => form.setText(text), TypeError);
+  assert.equal(form.now, before);
+  form.setText((old) => ({ ...old, at: new Date(0) }));
+  await form.save();
+  assert.deepEqual(cms.stored.text, { title: "A", body: "B", at: "1970-01-01T00:00:00.000Z" });
+  has(form, { isUnsaved: false, generation: 1 });
+});
+
+scene("the page warns before it unloads only while the user's own changes are unsaved", async ({ ada }) => {
+  const page = createPage();
+  const byline = ada.tab({ page });
+  let form = await ada.open({}, byline);
+  assert.ok(page.fire("beforeunload"));
+  form.setText("Mine.");
+  assert.ok(!page.fire("beforeunload"));
+  await form.close();
+  form = await ada.open({}, byline);
+  assert.ok(form.now.isUnsaved && page.fire("beforeunload"));
+  form.setText("Mine, too.");
+  await form.save();
+  assert.ok(page.fire("beforeunload"));
+  await form.close();
+  (await ada.open({ warnOnLeave: false }, byline)).setText("Quiet.");
+  assert.ok(page.fire("beforeunload"));
+});
+
+const withServerCheck = (name, body) => test(name, () => withOffice(body, { serverChecksBase: true }));
+const noLockWarning = "You are editing without a lock. A colleague may be editing this article too.";
+
+withServerCheck("a machine without a daemon loads, saves, publishes and keeps drafts", async ({ cms, ada }) => {
+  ada.member.stopDaemon();
+  let form = await ada.open();
+  has(form, { state: "editing", text: "First.", mayType: true, message: noLockWarning, buttons: [] });
+  form.setText("Second.");
+  assert.equal((await form.save({ intent: "publish" })).outcome, "saved");
+  assert.deepEqual([cms.stored.text, cms.permits[0].token, cms.loads.length], ["Second.", 0, 1]);
+  form.setText("Third.");
+  await form.close();
+  await pass(5000);
+  form = await ada.open();
+  has(form, { text: "Third.", needsReview: true, mayType: true });
+  await form.save();
+  ada.member.startDaemon();
+  await pass(6000);
+  has(form, { state: "editing", text: "Third.", message: "" });
+  assert.equal(ada.lock.holder.editor, "Ada");
+});
+
+withServerCheck("without a daemon, a failed load is repeated only by its button", async ({ cms, ada }) => {
+  ada.member.stopDaemon();
+  cms.failures.load.push("status 502");
+  const form = await ada.open();
+  await pass(15_000);
+  assert.deepEqual([cms.loads.length, form.now.mayType], [1, false]);
+  await form.press("load");
+  has(form, { text: "First.", mayType: true, message: noLockWarning });
+});
+
+withServerCheck("an article that a colleague was last seen holding stays read-only without a daemon", async ({ ada, linus }) => {
+  linus.claim("budget");
+  const byline = ada.tab();
+  await pass();
+  ada.member.stopDaemon();
+  const form = await ada.open();
+  await pass(11_000);
+  has(form, { state: "offline", text: "First.", mayType: false });
+  assert.equal((await settled(byline.whileHolding("budget", assert.fail))).outcome, "failed");
 });

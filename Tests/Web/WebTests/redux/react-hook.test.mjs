@@ -2,22 +2,23 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setUpByline } from "../../../../Sources/Web/redux/byline-redux.js";
 import { pass, settled, withOffice } from "./open-office.mjs";
 import { needsReact, startReact } from "./react.mjs";
 
-const scene = (name, body) => test(name, needsReact, () => withOffice(async (office) => {
+const scene = (name, body) => test(name, needsReact, (context) => withOffice(async (office) => {
   const react = await startReact();
   const byline = office.ada.tab();
   const renders = [];
   function Form({ id, ...options }) {
-    renders.push({ id, ...react.useArticle(byline, id, options) });
+    renders.push({ id, ...react.useArticle(byline, id, { user: 1, ...options }) });
     return null;
   }
   function show(properties) {
     react.render(properties && react.createElement(Form, properties));
     return pass(300);
   }
-  await body({ ...office, ...react, byline, renders, show, now: () => renders.at(-1) });
+  await body({ ...office, ...react, byline, renders, show, now: () => renders.at(-1) }, context);
 }));
 
 scene("a form loads once, saves with its last callbacks, and releases when it goes", async ({ ada, show, now }) => {
@@ -55,13 +56,53 @@ scene("no render pairs an id with another article's text, or a login with anothe
   assert.deepEqual([...new Set(renders.map(({ text }) => text))], [undefined, "About budget"]);
 });
 
-scene("once drafts is false, her words are no longer stored", async ({ ada, cms, show, now }) => {
+scene("once drafts is false, unsaved changes are no longer stored", async ({ ada, cms, show, now }) => {
   const options = { id: "budget", load: () => cms.stored };
   await show(options);
   await show({ ...options, drafts: false });
   now().setText("Private.");
   await show(null);
   assert.equal((await ada.open({}, ada.tab())).now.text, "First.");
+});
+
+scene("a form waits for its login, and uses the options of its last render", async ({ cms, show, now }) => {
+  const options = { load: () => cms.stored, save: cms.save.bind(cms) };
+  await show({ ...options, id: null, user: undefined });
+  await show({ ...options, id: "budget" });
+  await show({ ...options, id: "budget", autosave: 1000 });
+  now().setText((old) => `${old} More.`);
+  await pass(1500);
+  await settled(now().save({ intent: "publish", type: "click" }));
+  assert.deepEqual(cms.permits.map(({ isAutosave, intent }) => [isAutosave, intent]), [[true, undefined], [false, "publish"]]);
+  assert.equal(cms.stored.text, "First. More.");
+});
+
+scene("useDrafts follows the drafts of one login", async ({ ada, byline, createElement, render, useDrafts }) => {
+  const lists = {};
+  function List({ user }) {
+    lists[user] = useDrafts(byline, user).map(({ id, title }) => `${id}: ${title}`);
+    return null;
+  }
+  render([1, 2, null].map((user) => createElement(List, { user, key: String(user) })));
+  const form = await ada.open({ title: "Budget passes" }, ada.tab());
+  form.setText("Mine.");
+  await pass(600);
+  assert.deepEqual(lists, { 1: ["budget: Budget passes"], 2: [], null: [] });
+  await form.save();
+  assert.deepEqual(lists[1], []);
+});
+
+scene("a server renders the same markup as a browser that is connected, and starts nothing", async (react, context) => {
+  const { mock: requests } = context.mock.method(globalThis, "fetch", assert.fail);
+  function Page({ byline }) {
+    const form = react.useArticle(byline, "budget", { user: 1, load: assert.fail });
+    return JSON.stringify([form, react.useStatus(byline, "budget"), react.useOutage(byline), react.useDrafts(byline, 1)]);
+  }
+  const markup = (byline) => react.renderToString(react.createElement(Page, { byline }));
+  react.linus.claim("budget");
+  const server = await settled(setUpByline());
+  assert.equal(markup(server), markup(react.byline));
+  assert.equal(requests.callCount(), 0);
 });
 
 scene("a colleague's claim renders one row of 1,000", async ({ ada, byline, linus, createElement, render, useOutage, useStatus }) => {
@@ -74,7 +115,7 @@ scene("a colleague's claim renders one row of 1,000", async ({ ada, byline, linu
   linus.claim("500");
   await pass();
   assert.deepEqual([...drawn], [[500, "Linus is editing"]]);
-  ada.daemon.break();
+  ada.member.stopDaemon();
   await pass();
   assert.equal(drawn.get("outage"), "away");
 });

@@ -1,4 +1,4 @@
-// Runs recipes of ReduxApps.md, with the real Redux and a newsroom in memory.
+// Runs recipes of ReduxApps.md and Forms.md, with the real Redux and a newsroom in memory.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -9,12 +9,13 @@ import { endAll, eventually, openStore } from "./support.mjs";
 
 afterEach(endAll);
 
-const manual = readFileSync(new URL("../../../../Sources/Documentation/integrator/ReduxApps.md", import.meta.url), "utf8");
+const manual = ["ReduxApps", "Forms"]
+  .map((page) => readFileSync(new URL(`../../../../Sources/Documentation/integrator/${page}.md`, import.meta.url), "utf8")).join("");
 
-/** Runs the example that has this word, with the given global names. */
-function runRecipe(word, scope) {
+/** Runs the example that has this word, with the given global names. Returns the value of the expression `result`. */
+function runRecipe(word, scope, result) {
   const [, code] = [...manual.matchAll(/^```js\n(.*?)^```/gms)].find((example) => example[1].includes(word));
-  new Function(...Object.keys(scope), code)(...Object.values(scope));
+  return new Function(...Object.keys(scope), `${code}; return ${result};`)(...Object.values(scope));
 }
 
 test("a field's text is emitted after a pause and when she leaves it, and not for each key", async () => {
@@ -54,4 +55,29 @@ test("a loss that the daemon repeats after a reload is shown once", () => {
   openPage(budget);
   openPage(budget, mayor);
   assert.deepEqual(warnings, [budget.text, mayor.text]);
+});
+
+test("a form in Redux gets the loaded text, and an import that the manual's rule has merged", async () => {
+  const form = (fields = {}, { type, payload }) => ({ "form/replaced": payload, "form/typed": { ...fields, ...payload } }[type] ?? fields);
+  const store = await openStore(createTestNewsroom().join("Ada"), { form });
+  let stored = { text: { title: "A", tags: ["old", "kept", "gone"] }, revision: 1 };
+  const cms = {
+    merge: runRecipe("function merge", {}, "merge"),
+    load: async () => stored,
+    async save(_, text, { revision }) {
+      assert.equal(revision, String(stored.revision));
+      return stored = { text, revision: stored.revision + 1 };
+    },
+  };
+  const article = runRecipe("form/replaced", { byline: store.byline, store, cms, user: 1 }, "article");
+  await eventually("the form is loaded", () => article.getSnapshot().mayType);
+  assert.deepEqual([store.getState().form, article.getSnapshot().isUnsaved], [stored.text, false]);
+  store.dispatch({ type: "form/typed", payload: { tags: ["kept", "gone", "mine"] } });
+  stored = { text: { title: "Imported", tags: ["old", "kept", "theirs"] }, revision: 2 };
+  await article.save();
+  const merged = { title: "Imported", tags: ["kept", "theirs", "mine"] };
+  assert.deepEqual([store.getState().form, article.getSnapshot().needsReview], [merged, true]);
+  await article.save();
+  assert.deepEqual(stored.text, merged);
+  article.close();
 });

@@ -2,7 +2,7 @@
 
 import { setUpByline } from "./byline-redux.js";
 
-const { token, id, user, forbidden } = Object.fromEntries(new URLSearchParams(location.search));
+const { token, id, user = "ada", forbidden } = Object.fromEntries(new URLSearchParams(location.search));
 const refuse = () => { throw new DOMException("storage is forbidden", "SecurityError"); };
 for (const name of forbidden?.split(",") ?? []) Object.defineProperty(window, name, { get: refuse });
 

@@ -9,9 +9,9 @@ import type {
   Action, Answer, Byline, BylineClient, BylineElements, Credentials, EditingDetails, Emission, EmittedAction,
   EventCreator, ExplainedAnswer, Holder, HolderAttributes, LockAttributes, LockElement, Member, NewsroomEvent,
   NewsroomState, Options, PayloadAction, Permit, RequestCreator, SetUpClient, StandardAction, StopCreator, Waiter,
-  ArticleStatus, Offer, Outage, ArticleSnapshot, HeldAction, OpenArticle, OpenOptions,
+  ArticleStatus, Offer, Outage, ArticleSnapshot, DraftEntry, HeldAction, OpenArticle, OpenOptions,
 } from "byline-redux";
-import { useArticle, useOutage, useStatus } from "byline-redux/react";
+import { useArticle, useDrafts, useOutage, useStatus } from "byline-redux/react";
 import socketDefault, { Socket, connect, io } from "byline-redux/socket";
 import type { Listener, SocketOptions } from "byline-redux/socket";
 import { createTestNewsroom } from "byline-redux/testing";
@@ -152,20 +152,35 @@ export const wrong: HolderAttributes = { article: true };
 declare const opener: BylineClient;
 const storyOptions: OpenOptions<{ title: string }, number> = {
   load: async (id, signal) => ({ text: { title: `${id + 1} ${signal.aborted}` }, revision: 1 }),
-  save: async (id, { title }, { revision, isYield }) => `${id} ${title} ${revision} ${isYield}`,
-  user: 7, drafts: false,
+  save: async (id, text, { revision, isYield, isAutosave, intent }) =>
+    (isAutosave ? `${id} ${revision} ${isYield} ${intent}` : { revision: 2, text }),
+  merge: (base, mine, theirs, path) => (path === "title" ? `${base} ${mine} ${theirs}` : undefined),
+  user: 7, drafts: false, autosave: 2000, warnOnLeave: false,
 };
+// @ts-expect-error Only a reader may leave the user out.
+opener.open(7, { load: storyOptions.load });
+// @ts-expect-error So it is with the hook.
+useArticle(opener, 7, { load: storyOptions.load });
+declare const login: { id: number } | undefined;
+useArticle(opener, login ? 7 : null, { load: storyOptions.load, user: login?.id });
+is<DraftEntry[]>()(useDrafts(opener, login?.id));
+opener.drafts(7).subscribe((drafts) => is<DraftEntry[]>()(drafts));
 const story = opener.open(7, storyOptions);
 is<OpenArticle<{ title: string }>>()(story);
 story.subscribe((snapshot) => is<ArticleSnapshot<{ title: string }>>()(snapshot));
 // @ts-expect-error The text has the type that `load` gives.
 story.setText("Budget");
+story.setText((old) => ({ title: `${old.title}!` }));
+is<ExplainedAnswer>()(await story.save({ intent: "publish" }));
+addEventListener("message", story.save);
+is<string[] | undefined>()(story.getSnapshot().draft?.conflicts);
+is<boolean>()(story.getSnapshot().needsReview);
 is<string | undefined>()(useArticle(opener, null, storyOptions).draft?.text.title);
 is<string | undefined>()(useArticle(opener, "budget", { load: async (id) => ({ text: id, revision: "a" }), read: true }).text);
 is<true | undefined>()(useStatus(opener, 7).mayConfirm);
 is<Outage | null>()(useOutage(opener));
 const publish: HeldAction = async ({ token }) => token + 1;
-is<ExplainedAnswer>()(await opener.whileHolding(7, publish));
+is<ExplainedAnswer>()(await opener.whileHolding(7, publish, { discard: true }));
 emitAction((name: string) => ({ type: "greeted", payload: { name } }), ({ payload }) => payload.name)("Ada");
 
 // MARK: byline-redux/socket

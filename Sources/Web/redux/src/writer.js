@@ -1,0 +1,252 @@
+// The saves of one opening. They run one at a time, and after a failure a load finds out what the CMS has.
+
+import { isObject } from "./details.js";
+import { notDone, translatedCause } from "./errors.js";
+import { revisionName } from "./form-base.js";
+import { asSentence, joinSentences, t } from "./language.js";
+import { isEqualJSON, jsonCopy } from "./merge.js";
+import { notOpen } from "./save.js";
+
+/** @import { ArticlePermit, ExplainedAnswer as Answer, SavePermit } from "../byline-redux.js" */
+/** @import { DraftText, LoadMode } from "./draft-text.js" */
+/** @import { Editor } from "./editor.js" */
+/** @import { TextState } from "./text-state.js" */
+
+/**
+ * @typedef {"explicit" | "autosave" | "yield" | "action"} SaveKind
+ *
+ * @typedef {object} SaveJob
+ * @property {SaveKind} kind
+ * @property {string | undefined} intent
+ * @property {unknown} mine the form's text, which a later call must have to join this one
+ * @property {number} foreignLoads their count when the save was asked for
+ * @property {boolean} [hasFailed] whether the app's `save` has failed, so that a later call must try again
+ *
+ * @typedef {object} WriterHost
+ * @property {string} article
+ * @property {Editor} editor
+ * @property {() => string} label names the article in an answer
+ * @property {() => (text: unknown, permit: ArticlePermit) => Promise<unknown>} saver throws without the option `save`
+ * @property {() => number | undefined} autosave the option
+ * @property {() => boolean} isOpen
+ * @property {() => boolean} isEditing whether the lock and the text allow a save
+ * @property {() => Promise<unknown> | null | undefined} loading
+ * @property {(mode: LoadMode) => Promise<unknown>} reload gives the error if it fails
+ * @property {() => void} onSave
+ * @property {() => void} onChange
+ */
+
+/** Milliseconds up to which the pause of an autosave grows after failures. */
+const longestAutosavePause = 60_000;
+
+export class Writer {
+  /**
+   * The last save that has failed, while that matters.
+   * @type {{text: string, intent: string | undefined} | null}
+   */
+  failure = null;
+  /** @type {{job: SaveJob, answer: Promise<Answer>} | null} */
+  #last = null;
+  /**
+   * The calls of `whileHolding` that are running.
+   * @type {Set<Promise<unknown>>}
+   */
+  #actions = new Set();
+  /** Saves in a row that have failed. */
+  #failures = 0;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #timer;
+  #isPauseOver = false;
+  #text;
+  #host;
+
+  /**
+   * @param {DraftText} text
+   * @param {WriterHost} host
+   */
+  constructor(text, host) {
+    this.#text = text;
+    this.#host = host;
+  }
+
+  get isSaving() { return this.#last !== null && (this.#text.isUnsaved || this.#last.job.intent !== undefined); }
+
+  /** The end of all saves that have been asked for; undefined if there are none. */
+  get saving() { return this.#last?.answer; }
+
+  /** The end of a running action; undefined if there is none. */
+  get acting() { return [...this.#actions][0]; }
+
+  /**
+   * @param {SaveKind} kind
+   * @param {string} [intent]
+   * @returns {Promise<Answer>}
+   */
+  save(kind, intent) {
+    const text = this.#text;
+    if (kind === "explicit") {
+      text.noteReview();
+      this.failure = null;
+    }
+    /** @type {SaveJob} */
+    const job = { kind, intent, mine: text.state?.mine, foreignLoads: text.foreignLoads };
+    const last = this.#last;
+    if (last && !last.job.hasFailed && last.job.intent === intent && isEqualJSON(last.job.mine, job.mine)) {
+      if (kind === "explicit") Object.assign(last.job, job);
+      this.#host.onChange();
+      return last.answer;
+    }
+    // It begins after this call, so that a listener who calls `save` again finds it in the queue.
+    const answer = Promise.resolve(last?.answer).then(() => this.#run(job)).finally(() => {
+      if (this.#last?.job === job) this.#last = null;
+      this.#host.onChange();
+    });
+    this.#last = { job, answer };
+    this.#host.onChange();
+    return answer;
+  }
+
+  // MARK: Autosave
+
+  get #needsAutosave() {
+    const { state } = this.#text;
+    return typeof this.#host.autosave() === "number" && Boolean(state?.isUnsaved) && !state?.review && this.#host.isOpen();
+  }
+
+  /** Runs a pending autosave now, if no action is running and the lock allows it. */
+  flush() {
+    if (this.#needsAutosave && this.#actions.size === 0 && this.#host.isEditing()) this.save("autosave");
+  }
+
+  /** Makes the next `reconcile` begin the pause again. */
+  postpone() {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    this.#isPauseOver = false;
+  }
+
+  /** Call this after every change of the text or the lock. */
+  reconcile() {
+    if (!this.#text.isUnsaved && this.failure?.intent === undefined) this.failure = null;
+    if (!this.#needsAutosave || this.#last) return this.postpone();
+    if (this.#isPauseOver) return this.flush();
+    const pause = Number(this.#host.autosave());
+    const grown = Math.min(Math.max(pause, 1) * 2 ** this.#failures, longestAutosavePause);
+    this.#timer ??= setTimeout(() => {
+      this.#isPauseOver = true;
+      this.reconcile();
+    }, Math.max(pause, grown));
+  }
+
+  /**
+   * Holds the autosave back until an action has ended.
+   * @param {Promise<unknown>} action never rejects
+   */
+  waitFor(action) {
+    const ended = action.then(() => {
+      this.#actions.delete(ended);
+      this.#host.onChange();
+    });
+    this.#actions.add(ended);
+  }
+
+  // MARK: One save
+
+  /** @type {(job: SaveJob) => Promise<Answer>} */
+  async #run(job) {
+    let answer = await this.#attempt(job);
+    if (job.hasFailed && await this.#findsNewRevision(job) && job.intent === undefined && !this.#refusalOf(job)) {
+      const { base, isUnsaved } = /** @type {TextState} */ (this.#text.state);
+      job.hasFailed = false;
+      answer = isUnsaved ? await this.#attempt(job)
+        : { isDone: true, outcome: "saved", text: `${this.#host.label()} is saved`, revision: base.revision };
+      if (job.hasFailed) await this.#findsNewRevision(job);
+    }
+    this.#failures = answer.isDone ? 0 : this.#failures + 1;
+    if (answer.isDone && job.kind === "explicit") this.#text.showNormalized();
+    return answer;
+  }
+
+  /** @param {SaveJob} job */
+  #reload({ kind }) { return this.#host.reload(kind === "autosave" ? "keep" : "merge"); }
+
+  /** @param {SaveJob} job that has failed */
+  async #findsNewRevision(job) {
+    const revision = this.#text.state?.base.revision;
+    await this.#reload(job);
+    const { base, offered = base } = /** @type {TextState} */ (this.#text.state);
+    return offered.revision !== revision;
+  }
+
+  /** @type {(job: SaveJob) => Promise<Answer>} */
+  async #attempt(job) {
+    const host = this.#host;
+    while (host.loading()) await host.loading();
+    const error = this.#text.state?.isInDoubt && await this.#reload(job);
+    // Nothing may be awaited between this loop and the save. A load that began there could bring an older text.
+    while (host.loading()) await host.loading();
+    const { state } = this.#text;
+    if (!state?.isUnsaved && job.intent === undefined) {
+      return { isDone: true, outcome: "unchanged", text: `${host.label()} has no unsaved changes` };
+    }
+    if (!state || !host.isOpen()) return notOpen(host.label());
+    if (state.isInDoubt) {
+      return this.#noteAnswer(job, { ...notDone("failed", `${host.label()} was not saved, because it cannot be loaded`), error });
+    }
+    const refusal = this.#refusalOf(job);
+    if (refusal) return this.#noteAnswer(job, refusal);
+    job.mine = state.mine;
+    host.onSave();
+    const answer = await host.editor.save(host.article, (permit) => this.#transmit(job, state, permit));
+    job.hasFailed = !answer.isDone && this.#text.state?.isInDoubt;
+    return this.#noteAnswer(job, answer);
+  }
+
+  /** @type {(job: SaveJob) => Answer | null} */
+  #refusalOf(job) {
+    const { state, foreignLoads } = this.#text;
+    const label = this.#host.label();
+    if (state?.review || foreignLoads !== job.foreignLoads) {
+      return notDone("needsReview", `${label} has changes that the user has not seen; save it again after a review`);
+    }
+    // The newer text may be the form's own save, which only a server that checks the base can tell.
+    const isOutdated = state?.offered !== undefined && !this.#host.editor.serverChecksBase;
+    return isOutdated ? notDone("staleCopy", `the CMS has a newer text of ${label}; load it first`) : null;
+  }
+
+  /** @type {(job: SaveJob, state: TextState, permit: SavePermit) => Promise<string>} the new revision */
+  async #transmit({ kind, intent }, state, permit) {
+    const save = this.#host.saver();
+    const { text, finish } = this.#text.beginSave(state);
+    this.#host.onChange();
+    // The permit has the daemon's revision if the daemon has refused to record this one.
+    const details = { revision: state.base.revision, isYield: kind === "yield", isAutosave: kind === "autosave", intent };
+    const result = await save(jsonCopy(text), { ...permit, ...details });
+    /** @type {{revision?: unknown, text?: unknown}} */
+    const { revision: named, text: stored = text } = isObject(result) ? result : { revision: result };
+    const revision = revisionName(named);
+    if (revision === undefined) {
+      throw new TypeError("save must return the new revision, as a string or a number, or { revision, text }");
+    }
+    finish({ text: jsonCopy(stored, text), revision });
+    this.#host.onChange();
+    return revision;
+  }
+
+  /** @type {(job: SaveJob, answer: Answer) => Answer} */
+  #noteAnswer({ kind, intent }, answer) {
+    // A later autosave must not hide that Publish has failed.
+    const keepsFailure = this.failure?.intent !== undefined || answer.outcome === "needsReview";
+    if (kind === "explicit" || !keepsFailure) this.failure = answer.isDone ? null : { text: this.#failureText(answer), intent };
+    this.#host.onChange();
+    return answer;
+  }
+
+  /** @param {Answer} answer */
+  #failureText({ outcome, text, error }) {
+    if (error) return asSentence(t("Your text was not saved: {error}", { error: /** @type {Error} */ (error).message ?? error }));
+    // In every other case, the bar says why.
+    const needsCause = this.#host.isEditing() && outcome !== "needsReview" && outcome !== "staleCopy";
+    return joinSentences(t("Your text was not saved."), needsCause && asSentence(translatedCause(text)));
+  }
+}

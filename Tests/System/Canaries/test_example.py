@@ -30,6 +30,7 @@ def test_two_editors_in_one_browser_share_locks_flags_and_the_running_order(loop
     windows["Ada"].sees("#people", "Ada (you)GraceLinus")
     take_over(windows)
     keep_a_draft(windows)
+    publish(windows)
 
     windows["Grace"].click("#mayor .flag")
     windows["Ada"].sees("#mayor .flag", "Flagged by Grace")
@@ -86,12 +87,26 @@ def keep_a_draft(windows):
     windows["Ada"].click("#close")
     windows["Ada"].sees("#budget [state=free]")
     grace = windows["Grace"]
+    grace.sees("#budget .drafted")
     grace.click("#budget .edit")
     grace.sees("#page[data-state=editing] textarea", "indeed.")
     grace.sees("#draft", "she said.")
     grace.photograph("example-draft")
     grace.click("#bar [data-verb=discard]")
     grace.sees_no("#draft")
+
+
+def publish(windows):
+    grace = windows["Grace"]
+    grace.click("#autosave")
+    grace.fill("#title", "Budget passes ")
+    windows["Ada"].sees("#budget .edit", "Budget passes")
+    windows["Grace"].click("#publish")
+    grace.sees("#progress", "Published.")
+    assert grace.texts("#title") == ["Budget passes"]
+    grace.sees_no("#budget .drafted")
+    grace.photograph("example-published")
+    windows["Ada"].sees("#budget .published")
 
 
 class Server:

@@ -1,37 +1,61 @@
-"""The list and the form of integrator/README.md, as they are written, with the example CMS's server."""
+"""The forms of the integrators' manual, as they are written, with the packed module."""
 
+import json
 import os
 import shutil
 import subprocess
+import time
+import urllib.request
 
 from kit import ROOT, start
 from loopback import free_port, sees_listener
-from seats import SERVER
+from seats import CMS, SERVER
 from stay import Windows
 from tools import needs, node_18
 
 PACKAGES = "/usr/share/nodejs"
+pytestmark = needs("chromium", "esbuild", f"{PACKAGES}/react-dom", f"{PACKAGES}/redux", node_18)
+
 PAGE = '<!doctype html><html lang="en"><div id="root"></div><script type="module" src="app.js"></script>'
-MANUAL = ROOT / "Sources/Documentation/integrator/README.md"
+MANUAL = ROOT / "Sources/Documentation/integrator"
 TEXT, DRAFT = "textarea:not([aria-label])", "textarea[aria-label]"
 EDITABLE = f"{TEXT}:not([readonly])"
+TITLE, BODY, STATUS = "[aria-label=Title]", "[aria-label=Body]", "[role=status]"
+AUTOSAVE_SECONDS = 2
+RECIPE_ENTRY = """
+import { setUpByline } from "byline-redux";
+import { StrictMode } from "react";
+import { createRoot } from "react-dom/client";
+
+const local = new URLSearchParams(location.search).get("daemon");
+const byline = await setUpByline({ local, serverChecksBase: true });
+createRoot(document.getElementById("root")).render(<StrictMode><Editor id="budget" user={1} /></StrictMode>);
+"""
 
 
-def build_app(folder):
-    """Uses the packed module. The only change is the daemon's address, which lacks the default port."""
-    app, cms = (MANUAL.read_text().split(f"```{kind}\n")[1].split("```")[0] for kind in ("jsx", "js"))
+def first_example(page, language):
+    return (MANUAL / page).read_text().split(f"```{language}\n")[1].split("```")[0]
+
+
+def build(folder, app, cms=""):
     (package := folder / "node_modules/byline-redux").mkdir(parents=True)
     subprocess.run([ROOT / "scripts/package.d/npm-tarball", folder / "module.tgz"], check=True)
     subprocess.run(["tar", "-xf", folder / "module.tgz", "--strip-components=1", "-C", package], check=True)
-    shutil.copy(SERVER, folder)
-    daemon = '{ local: (await (await fetch("/settings")).json()).daemon }'
-    login = "const login = { id: sessionStorage.login ?? 1 };\n"
-    (folder / "app.jsx").write_text(login + app.replace("setUpByline()", f"setUpByline({daemon})"))
+    (folder / "app.jsx").write_text(app)
     (folder / "cms.js").write_text(cms)
     (folder / "index.html").write_text(PAGE)
     options = ["--bundle", "--format=esm", "--jsx=automatic", "--outfile=app.js", "--log-level=error"]
     environment = os.environ | {"NODE_PATH": PACKAGES}
     subprocess.run(["esbuild", "app.jsx", *options], cwd=folder, env=environment, check=True)
+
+
+def build_app(folder):
+    """Adds a login, and the daemon's address, which lacks the default port."""
+    login = "const login = { id: sessionStorage.login ?? 1 };\n"
+    daemon = '{ local: (await (await fetch("/settings")).json()).daemon }'
+    app = first_example("README.md", "jsx").replace("setUpByline()", f"setUpByline({daemon})")
+    build(folder, login + app, first_example("README.md", "js"))
+    shutil.copy(SERVER, folder)
 
 
 def open_budget(page):
@@ -56,7 +80,6 @@ def serve(machine, port):
     return f"http://127.0.0.1:{port}/#byline={code}"
 
 
-@needs("chromium", "esbuild", f"{PACKAGES}/react-dom", f"{PACKAGES}/redux", node_18)
 def test_two_editors_hand_an_article_over_and_take_it_back(loopback):
     build_app(loopback.scratch / "app")
     ports = free_port(), free_port()
@@ -112,3 +135,71 @@ def log_in(page, login):
     page.run("(login) => { sessionStorage.login = login; }", login)
     page.reload()
     return open_budget(page)
+
+
+def test_three_editors_autosave_merge_and_publish_with_the_recipe(loopback):
+    def ask_server(path, body=None):
+        with urllib.request.urlopen(f"http://127.0.0.1:{ports[0]}/{path}", body) as response:
+            return json.load(response)
+
+    def stores(kind, title, body):
+        text = {"title": title, "body": body}
+        page.until(f"the CMS has {text}", lambda: ask_server("budget").get(kind) == text)
+
+    def fill(editor, field, text):
+        windows[editor].fill(f"{field}:not([readonly])", text)
+
+    build(loopback.scratch / "app", first_example("Forms.md", "jsx") + RECIPE_ENTRY)
+    names, ports = ("Ada", "Grace", "Linus"), [free_port() for _ in range(3)]
+    start(["node", CMS / "recipe-server.mjs", loopback.scratch / "app", *map(str, ports)])
+    sites = [f"http://127.0.0.1:{port}" for port in ports]
+    machines = loopback.newsroom(*names, BYLINE_ALLOW_ORIGIN=",".join(sites))
+    links = {
+        name: f"{site}/?daemon=" + machine.byline("board")["url"].replace("/#code=", "#byline=")
+        for name, site, machine in zip(names, sites, machines, strict=True)
+    }
+    sees_listener(ports[-1])
+    page = loopback.browse("about:blank")
+    windows = Windows(page, links, lambda _: page.sees(TITLE, "Budget"))
+
+    fill("Ada", TITLE, "Budget passes ")
+    stores("text", "Budget passes", "")
+    windows["Linus"].sees(TITLE, "Budget passes")
+    assert windows["Ada"].texts(TITLE) == ["Budget passes "]
+    fill("Ada", BODY, "The council voted.")
+    press(page, "Publish")
+    stores("published", "Budget passes", "The council voted.")
+
+    ask_server("status", b"502")
+    fill("Ada", BODY, "It was close.")
+    page.sees(STATUS, "not saved: status 502")
+    page.photograph("recipe-failed")
+    press(windows["Grace"], "Take over")
+    page.sees(STATUS, "Take this article from Ada?")
+    press(page, "Take over")
+    page.sees(f"{TITLE}:not([readonly])")
+    ask_server("status", b"200")
+    fill("Grace", TITLE, "Budget passes narrowly")
+    windows["Ada"].sees(STATUS, "were merged")
+    press(page, "Ask")
+    press(windows["Grace"], "Give")
+    windows["Ada"].sees(f"{TITLE}:not([readonly])", "narrowly")
+    time.sleep(AUTOSAVE_SECONDS + 1)
+    stores("text", "Budget passes narrowly", "The council voted.")
+    page.photograph("recipe-merged")
+    press(page, "Save")
+    stores("text", "Budget passes narrowly", "It was close.")
+
+    machines[2].stop_daemon()
+    windows["Linus"].reload()
+    page.sees(STATUS, "without a lock")
+    fill("Linus", BODY, "It was close, by one vote.")
+    press(page, "Publish")
+    stores("published", "Budget passes narrowly", "It was close, by one vote.")
+    page.photograph("recipe-unlocked")
+    fill("Ada", BODY, "It was very close.")
+    press(page, "Load the current text")
+    page.sees(BODY, "by one vote")
+    page.sees("[aria-label='Your draft']", "very close")
+    page.photograph("recipe-conflict")
+    assert page.errors == []

@@ -4,11 +4,18 @@ import json
 import time
 
 from firefox import Firefox
-from kit import eventually
+from kit import ROOT, eventually
 from redux_site import Site, in_both_browsers, needs_site, needs_widgets
 
 # Longer than a draft waits until it is written.
 DRAFT_DELAY = 1.2
+OLD_DRAFTS = ROOT / "Tests/Web/WebTests/redux/drafts-0.22.0.json"
+STORE_RECORD = """(record) => new Promise((resolve) => {
+  indexedDB.open("byline-drafts").onsuccess = ({ target: { result } }) => {
+    result.transaction("drafts", "readwrite").objectStore("drafts").put(record).onsuccess = () => resolve();
+    result.close();
+  };
+})"""
 
 
 def shows(tab, state, words, draft=None):
@@ -32,12 +39,19 @@ def type_key(tab, key):
     tab.key(key)
 
 
+def navigate(tab, script):
+    """Confirms the warning of unsaved changes. Firefox does that by itself."""
+    tab.call("Page.enable")
+    tab.value(f"void setTimeout(() => {script})")
+
+
 def reload(tab):
-    tab.value("(app.isOld = true, setTimeout(() => location.reload()))")
+    tab.value("app.isOld = true")
+    navigate(tab, "location.reload()")
     tab.reaches("!app.isOld")
 
 
-def a_take_over_saves_rich_text_and_she_then_reads_the_holders(site):
+def a_take_over_saves_rich_text_and_the_form_then_follows_the_holder(site):
     def she_reads():
         members = site.grace.get("presence")
         return any(one["editor"] == "Ada" and "budget" in one["viewing"] for one in members)
@@ -62,12 +76,13 @@ def a_take_over_saves_rich_text_and_she_then_reads_the_holders(site):
     tab.close_tab()
 
 
-def her_last_key_survives_a_reload_a_crash_and_a_refused_save(site):
+def the_last_key_survives_a_reload_a_crash_and_a_refused_save(site):
     tab = opened(site, "ferry", user=1)
     for words in ("Ab", "Abc", "Abcd"):
         type_key(tab, words[-1])
         reload(tab)
         shows(tab, "editing", words)
+    assert isinstance(tab, Firefox) or tab.leave_warnings == 3
     type_key(tab, "e")
     time.sleep(DRAFT_DELAY)
     if isinstance(tab, Firefox):
@@ -93,12 +108,68 @@ def two_tabs_keep_two_drafts(site):
     first.value("app.article.setText('<p>First</p>')")
     type_key(second, "b")
     time.sleep(DRAFT_DELAY)
-    for tab in (first, second):
-        tab.close_tab()
+    third = opened(site, "mayor")
+    third.reaches("app.drafts.includes('mayor')")
+    second.close_tab()
+    shows(third, "editing", "Ab")
+    first.close_tab()
+    shows(third, "editing", "Ab", "<p>First</p>")
+    third.close_tab()
     opened(site, "mayor", "Ab", "<p>First</p>").close_tab()
 
 
-def she_can_work_where_storage_is_forbidden(site):
+def a_click_is_no_review_and_an_autosave_keeps_the_cursor(site):
+    tab = opened(site, "harbour")
+    type_key(tab, "b")
+    time.sleep(DRAFT_DELAY)
+    tab.close_tab()
+    lister, tab = opened(site, "index"), opened(site, "harbour", "Ab", autosave=200)
+    lister.reaches("app.drafts.includes('harbour')")
+    tab.click("#rich_ifr >>> p")
+    time.sleep(DRAFT_DELAY)
+    assert tab.value("app.article.getSnapshot().needsReview")
+    for key in "cd":
+        tab.key(key)
+        tab.reaches("!app.article.getSnapshot().isUnsaved")
+    assert json.loads(site.ada.execute("curl", "-sf", "127.0.0.1:9001/harbour"))["text"] == "<p>Abcd</p>"
+    lister.reaches("!app.drafts.includes('harbour')")
+    for one in (tab, lister):
+        one.close_tab()
+
+
+def a_cached_page_lets_another_tab_save_its_draft(site):
+    tab = opened(site, "cinema")
+    type_key(tab, "b")
+    # Chromium drops a cached page that is still writing when another tab needs the database.
+    time.sleep(DRAFT_DELAY)
+    navigate(tab, "location.assign('other.html')")
+    tab.reaches("location.pathname === '/other.html'")
+    other = opened(site, "cinema", "Ab")
+    assert other.value("app.article.save()")["outcome"] == "saved"
+    other.close_tab()
+    navigate(tab, "history.back()")
+    shows(tab, "editing", "Ab")
+    tab.reaches("!app.article.getSnapshot().isUnsaved && !app.drafts.includes('cinema')")
+    assert isinstance(tab, Firefox) or tab.value("app.wasCached")
+    tab.close_tab()
+
+
+def a_draft_of_the_last_format_returns(site):
+    """The record is one that 0.22.0 wrote, with this test's member, text and time."""
+    storage = json.loads(OLD_DRAFTS.read_text())["storage"]
+    (_, record), _ = json.loads(storage["byline-record drafts"])["value"]
+    tab = opened(site, "archive")
+    owner = json.dumps([tab.value("app.byline.getState().byline.self.member"), "", "archive"])
+    tab.run(STORE_RECORD, record | {"owner": owner, "json": '"<p>Old</p>"', "at": time.time() * 1000})
+    reload(tab)
+    shows(tab, "editing", "Old")
+    tab.value("app.article.revert()")
+    reload(tab)
+    shows(tab, "editing", "A")
+    tab.close_tab()
+
+
+def a_form_works_where_storage_is_forbidden(site):
     tab = opened(site, "weather", forbidden="indexedDB")
     type_key(tab, "b")
     reload(tab)
@@ -134,11 +205,14 @@ def while_holding_releases_only_what_it_has_taken(site):
 @needs_site
 @needs_widgets
 @in_both_browsers
-def test_an_open_article_keeps_her_words(lab, browser):
+def test_an_open_article_keeps_unsaved_changes(lab, browser):
     site = Site(lab, browser)
-    a_take_over_saves_rich_text_and_she_then_reads_the_holders(site)
-    her_last_key_survives_a_reload_a_crash_and_a_refused_save(site)
+    a_take_over_saves_rich_text_and_the_form_then_follows_the_holder(site)
+    the_last_key_survives_a_reload_a_crash_and_a_refused_save(site)
     two_tabs_keep_two_drafts(site)
-    she_can_work_where_storage_is_forbidden(site)
+    a_click_is_no_review_and_an_autosave_keeps_the_cursor(site)
+    a_cached_page_lets_another_tab_save_its_draft(site)
+    a_draft_of_the_last_format_returns(site)
+    a_form_works_where_storage_is_forbidden(site)
     while_holding_releases_only_what_it_has_taken(site)
     site.has_no_errors()

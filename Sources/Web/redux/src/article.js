@@ -196,7 +196,7 @@ export class Article {
     this.#demand.start(owner);
     this.#claim.forceRequest();
     const answer = this.#starts.add(this.#patience, () =>
-      notDone("failed", `${this.cause}. ${this.id} is claimed as soon as possible, until you stop editing it`));
+      notDone("failed", `${this.cause}. ${this.label} is claimed as soon as possible, until you stop editing it`));
     if (details.takeAnyway) this.#endTakeAnywayAfter(answer);
     this.#retryNow();
     return answer;

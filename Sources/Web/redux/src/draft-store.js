@@ -79,6 +79,8 @@ export class DraftStore {
   /** @type {Promise<IDBDatabase | undefined> | null} */
   #database = null;
   #hasWarned = false;
+  /** @type {BroadcastChannel | undefined} */
+  #channel;
   /** Aborted from `pagehide` until `pageshow`. */
   #visit = new AbortController();
 
@@ -104,6 +106,7 @@ export class DraftStore {
   /** A browser may drop the last transaction of a page that leaves, so the next page repeats it. */
   handOver() {
     this.#visit.abort();
+    this.#followOtherTabs();
     const { unwritten } = this.#shared;
     this.#tab?.set("drafts", unwritten.size > 0 ? [...unwritten] : null);
   }
@@ -112,6 +115,8 @@ export class DraftStore {
     if (this.#visit.signal.aborted) this.#visit = new AbortController();
     this.#tab?.set("drafts", null);
     if (this.#shared.unwritten.size > 0) this.#flush();
+    this.#followOtherTabs();
+    this.#notify();
   }
 
   /**
@@ -134,7 +139,7 @@ export class DraftStore {
 
   /** @type {(user: string) => Promise<Draft[]>} all of a user's drafts, the newest first */
   async list(user) {
-    await Promise.race([this.#read(), sleep(storageTimeout)]);
+    await this.#read();
     return this.#draftsOf(user);
   }
 
@@ -178,13 +183,22 @@ export class DraftStore {
    * @param {() => void} watcher
    */
   watch(watcher) {
-    const channel = this.#openChannel();
-    channel?.addEventListener("message", watcher);
     this.#shared.watchers.add(watcher);
+    this.#followOtherTabs();
     return () => {
-      channel?.close();
       this.#shared.watchers.delete(watcher);
+      this.#followOtherTabs();
     };
+  }
+
+  #notify = () => [...this.#shared.watchers].forEach(safely);
+
+  /** A page that has left does not listen, because a message would remove it from the back/forward cache. */
+  #followOtherTabs() {
+    this.#channel?.close();
+    const isNeeded = this.#shared.watchers.size > 0 && !this.#visit.signal.aborted;
+    this.#channel = isNeeded ? this.#openChannel() : undefined;
+    this.#channel?.addEventListener("message", this.#notify);
   }
 
   #openChannel() { return this.#window?.BroadcastChannel && new this.#window.BroadcastChannel(draftsName); }
@@ -216,7 +230,7 @@ export class DraftStore {
    * @returns {string | undefined} the successor's key
    */
   replace(opening, key, successor) {
-    const { unwritten, watchers } = this.#shared;
+    const { unwritten } = this.#shared;
     const added = successor && { ...successor, key: `${opening} ${randomID()}` };
     if (added) unwritten.set(added.key, added);
     if (key) unwritten.set(key, null);
@@ -224,7 +238,7 @@ export class DraftStore {
     if (key && openingOf(key) !== opening) unwritten.set(tombstoneKey(key), { key: tombstoneKey(key), at: Date.now() });
     if (this.#visit.signal.aborted) this.handOver();
     this.#flush();
-    [...watchers].forEach(safely);
+    this.#notify();
     return added?.key;
   }
 

@@ -204,7 +204,14 @@ export class DraftText {
     return result;
   }
 
-  /** Without Web Locks, another tab may have deleted the record, so call this also when the page is hidden. */
+  /**
+   * Use this while the page may be leaving. If its last write gave an unchanged text a new record, the next page could
+   * repeat that after another tab has dealt with the old record.
+   */
+  writeChanges() {
+    if (this.#timer !== undefined) this.write();
+  }
+
   write() {
     clearTimeout(this.#timer);
     this.#timer = undefined;

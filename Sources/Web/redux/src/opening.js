@@ -93,7 +93,7 @@ export class Opening {
       label: () => articleLabel(this.#article, this.#option("title")),
       saver: () => this.#callback("save"),
       autosave: () => this.#option("autosave"),
-      isOpen: () => this.#isOpen,
+      isOpen: () => this.#isOpen && !this.isReader,
       isEditing: () => this.#control?.view.state === "editing",
       loading: () => this.#reloading ?? this.#control?.loading,
       reload: (mode) => this.reload(mode),

@@ -49,10 +49,12 @@ export class Openings {
   watch(page, signal) {
     const window = page.defaultView;
     const hide = () => this.#all.forEach(({ text, writer }) => {
-      text.write();
+      text.writeChanges();
       writer.flush();
     });
-    page.addEventListener("visibilitychange", () => page.hidden && hide(), { signal });
+    // Another tab may have taken a record while this page was cached, or because there are no Web Locks.
+    const show = () => this.#all.forEach(({ text }) => text.write());
+    page.addEventListener("visibilitychange", () => (page.hidden ? hide() : show()), { signal });
     window?.addEventListener("pagehide", () => {
       hide();
       this.#drafts.handOver();

@@ -247,6 +247,17 @@ scene("a page that is hidden after its pagehide leaves one draft", async ({ ada 
   assert.deepEqual(shown(await ada.open({}, openPage(ada, { items }))), ["Mine.", true, undefined]);
 });
 
+scene("a leaving page keeps its record's key, so that another tab's tombstone covers a repeated write", async ({ ada }) => {
+  const items = new Map();
+  const form = await ada.open({}, openPage(ada, { items }));
+  const keys = () => JSON.parse(items.get("byline-record drafts")).value.map(([key]) => key);
+  form.setText("Mine.");
+  form.byline.page.fire("pagehide");
+  const before = keys();
+  form.byline.page.hide();
+  assert.deepEqual(keys(), before);
+});
+
 scene("if IndexedDB fails, the next page of the tab gets the draft, also without a daemon", async ({ ada }, context) => {
   const { mock: warnings } = context.mock.method(console, "warn", () => {});
   const indexedDB = { open() { throw new Error("blocked"); } };

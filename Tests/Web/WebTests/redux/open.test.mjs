@@ -250,6 +250,12 @@ scene("a reader claims nothing, follows saves and releases, and is named as a vi
   assert.deepEqual([grace.member.viewing, grace.lock], [[], undefined]);
 });
 
+scene("a reader cannot publish, even while its tab holds the article", async ({ cms, ada }) => {
+  await ada.open();
+  const reader = await ada.open({ read: true });
+  assert.deepEqual([(await reader.save({ intent: "publish" })).outcome, cms.saves], ["notOpen", []]);
+});
+
 scene("a reader's failed load offers another, and a colleague's save closes no question", async ({ cms, ada, linus }) => {
   linus.claim("budget");
   const form = await ada.open();

@@ -2,7 +2,7 @@
 
 import { setUpByline } from "./byline-redux.js";
 
-const { token, id, user = "ada", forbidden } = Object.fromEntries(new URLSearchParams(location.search));
+const { token, id, user = "ada", forbidden, autosave } = Object.fromEntries(new URLSearchParams(location.search));
 const refuse = () => { throw new DOMException("storage is forbidden", "SecurityError"); };
 for (const name of forbidden?.split(",") ?? []) Object.defineProperty(window, name, { get: refuse });
 
@@ -15,7 +15,7 @@ async function request(init) {
 const byline = await setUpByline({ url: "http://127.0.0.1:7948", token });
 const [editor] = await globalThis.tinymce.init({ selector: "#rich", license_key: "gpl", height: 250 });
 const article = byline.open(id, {
-  user,
+  user, autosave: autosave && Number(autosave),
   load: (_, signal) => request({ signal }),
   save: async (_, text, { revision }) => (await request({ method: "POST", body: JSON.stringify({ text, revision }) })).revision,
 });
@@ -25,5 +25,8 @@ article.subscribe(({ text = "", generation, mayType }) => {
   shown = generation;
   editor.mode.set(mayType ? "design" : "readonly");
 });
-editor.on("input change undo redo", () => article.setText(editor.getContent()));
+// Some editors report a click as a change.
+editor.on("input change undo redo click", () => article.setText(editor.getContent()));
 globalThis.app = { byline, article, words: () => editor.getContent({ format: "text" }) };
+byline.drafts(user).subscribe((drafts) => { globalThis.app.drafts = drafts.map((draft) => draft.id); });
+addEventListener("pageshow", ({ persisted }) => { globalThis.app.wasCached = persisted; });

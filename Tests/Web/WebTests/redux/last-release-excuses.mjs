@@ -45,9 +45,14 @@ const unexportedTests = [
   "open-model.test.mjs: the model fails if her text returns onto any revision",
 ];
 
+/** These expect an array under `tokens` to be sent, which would also send secrets. */
+const correctedTests = ["an action", "an optimistic action", "a start"]
+  .map((way) => `credentials.test.mjs: ${way} with ordinary data arrives whole, without a warning`);
+
 /** By release, and then by "FILE: NAME", or by the name of a file that cannot be loaded. */
 export const excuses = {
   "0.22.0": {
+    ...Object.fromEntries(correctedTests.map((name) => [name, reasons.corrected])),
     ...Object.fromEntries(changedTests.map((name) => [name, reasons.changed])),
     ...Object.fromEntries(unexportedTests.map((name) => [name, reasons.unexported])),
   },

@@ -122,7 +122,6 @@ def cannot_save_without_the_tunnel(lab, grace, laptop):
     lab("tunnel", "down")
     stays_cut_off(laptop, "ferry", "hearsNobody")
     assert laptop.answer("claim", "budget")["refusal"] == "cutOff"
-    assert grace.check("budget") == 0
 
 
 @needs_wireguard

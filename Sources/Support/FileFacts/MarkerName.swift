@@ -33,18 +33,18 @@ package struct MarkerName: Hashable, Sendable {
         guard name.utf8.first == UInt8(ascii: ".") || name.utf8.first == UInt8(ascii: "~") else {
             return nil
         }
-        for kind in Kind.allCases where kind != .swap {
-            guard let document = name.between(kind.naming.prefix, kind.naming.suffix) else {
-                continue
+        // Emacs comes last, because `.#1.md.swp` is the swap file of `#1.md`.
+        for kind in Kind.allCases.filter({ $0 != .emacs }) + [.emacs] {
+            var suffix = kind.naming.suffix
+            // When a swap file exists, Vim continues with .swo, .swn and so on.
+            if kind == .swap, let last = name.unicodeScalars.last, ("a"..."p").contains(last) {
+                suffix = ".sw\(last)"
             }
+            guard let document = name.between(kind.naming.prefix, suffix) else { continue }
             self.init(kind, of: document)
             return
         }
-        // When a swap file exists, Vim continues with .swo, .swn and so on.
-        guard let last = name.utf8.last, (UInt8(ascii: "a")...UInt8(ascii: "p")).contains(last),
-            let document = name.between(".", ".sw\(Unicode.Scalar(last))")
-        else { return nil }
-        self.init(.swap, of: document)
+        return nil
     }
 
     package var fileName: String { kind.naming.prefix + document + kind.naming.suffix }

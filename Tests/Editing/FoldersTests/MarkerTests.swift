@@ -19,7 +19,8 @@ import Testing
             (".~lock.a b.odt#", .libreOffice, "a b.odt"), (".a.md.swp", .swap, "a.md"),
             (".a.md.swo", .swap, "a.md"), (".#a.md", .emacs, "a.md"),
             (".a.md.kate-swp", .kate, "a.md"), ("~$a.docx", .microsoftOffice, "a.docx"),
-            (".\u{301}a.swp", .swap, "\u{301}a"),
+            (".\u{301}a.swp", .swap, "\u{301}a"), (".#1.md.swp", .swap, "#1.md"),
+            (".#1.md.kate-swp", .kate, "#1.md"), (".##1.md", .emacs, "#1.md"),
         ] as [(String, MarkerName.Kind, String)])
     func `a marker's file name identifies its format and document`(
         name: String, kind: MarkerName.Kind, document: String

@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import kit
+import pytest
 from connectivity import add_peer, hold, is_cut_off, join, keeps_saving, stays_cut_off
 from harness import steadily
 from kit import PORT, eventually
@@ -31,9 +32,9 @@ def move_to_second_site(lab, machine, hub, port=PORT):
     lab("exec", "router1", "nft", f"table ip vpn {{ {chain}; }}")
 
 
-def forward_port(machine, hub):
+def forward_port(machine, hub, port=17947):
     """Does what `ssh -L 17947:localhost:7947 HUB` does, and returns the address on the machine."""
-    near, ssh = "127.0.0.1:17947", f"{hub.ip}:22"
+    near, ssh = f"127.0.0.1:{port}", f"{hub.ip}:22"
     for host, source, target in ((hub, ssh, f"127.0.0.1:{PORT}"), (machine, near, ssh)):
         program = host.begin("/usr/bin/python3", Path(__file__).with_name("forwarder.py"), source, target)
         eventually(f"{source} is forwarded", lambda program=program: program.stdout)
@@ -111,12 +112,13 @@ def test_at_night_an_editor_at_home_may_save_through_a_forwarded_port(lab, hosts
     assert ken.status()["connectivity"] == "connected"
 
 
-def test_a_second_site_is_cut_off_while_the_hub_behind_its_forwarded_port_is_silent(lab, hosts):
+@pytest.mark.parametrize("port", [17947, PORT])
+def test_a_second_site_is_cut_off_while_the_hub_behind_its_forwarded_port_is_silent(lab, hosts, port):
     ada, hub, ken = office_with_hub(hosts)
     # If Ada and the hub fell silent together, Ken would suspect a partition anyway.
     lab.shut_down(ada)
     move_to_second_site(lab, ken, hub, port=22)
-    start_on_known_network(ken, forward_port(ken, hub))
+    start_on_known_network(ken, forward_port(ken, hub, port))
     hold(ken, "budget")
 
     lab("tunnel", "down")

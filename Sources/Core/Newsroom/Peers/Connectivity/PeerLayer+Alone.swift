@@ -63,10 +63,13 @@ extension PeerLayer {
     var distantHubs: [ConfiguredAddress] {
         configuredPeers.filter {
             guard let hub = $0.member, hub != member, membership.isAgent(hub) else { return false }
+            if linkTable.addresses.addresses[$0.endpoint]?.isForwarded == true { return true }
             let place = whereabouts.hosts[$0.endpoint.host] ?? .remote
-            // A port of this machine may be a tunnel that has not come up since the daemon started.
-            let isForwarded = linkTable.addresses.addresses[$0.endpoint]?.isForwarded
-            return place == .remote || isForwarded ?? (place == .own)
+            guard place == .own else { return place == .remote }
+            // A port of this machine may be a tunnel that is not up yet, or that has the hub's own
+            // port number. Only multicast shows that the hub really runs here.
+            let source = pathTable.receptions[hub]?.source
+            return source.flatMap { whereabouts.hosts[$0.host] } != .own
         }
     }
 }

@@ -221,6 +221,11 @@ def colliding(mia, grace):
     linux.call("Browser.close")
 
 
+def regains_the_lock(page):
+    """The form stays editable during an outage, so only its warning shows whether that is over."""
+    page.until("the warning goes", lambda: page.inner_text("#bar p") == "")
+
+
 def killing_the_gateway(mia, ada, grace):
     mia.click("#mayor .edit")
     mia.sees("#page h2", "mayor")
@@ -236,6 +241,7 @@ def killing_the_gateway(mia, ada, grace):
     assert "Byline cannot be reached" in cause, cause
     eventually("another gateway runs", lambda: seats_of(ada).get("pid") not in (None, gateway))
     write(mia, " yet")
+    regains_the_lock(mia)
     assert grace.sees("Mia", "unsaved", article="mayor")["claim"] == claim
 
 
@@ -246,10 +252,11 @@ def pulling_her_cable(mia, ada, grace):
     eventually("her lock is an orphan", lambda: grace.lock("mayor")["state"] == "orphaned", 40)
     assert grace.lock("mayor")["changes"]["state"] == "unsaved"
     assert "unsaved changes" in grace.run("claim", "mayor").stderr
-    mia.sees("#page[data-state=offline]")
+    mia.sees("#bar p", "You are editing without a lock")
     mia.sees("#cause", "Byline cannot be reached")
 
     lab("cable", GUEST_HOST, "up")
+    regains_the_lock(mia)
     write(mia, ".")
     mia.click("#save")
     grace.sees("Mia", "saved", article="mayor")

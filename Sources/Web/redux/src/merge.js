@@ -33,7 +33,7 @@ const ownField = (value, name) => (hasFields(value) && Object.hasOwn(value, name
  * @throws {TypeError} if the value has a cycle or a BigInt
  */
 export function jsonCopy(value, previous, depth = 0) {
-  const plain = isObject(value) && "toJSON" in value && typeof value.toJSON === "function" ? value.toJSON() : value;
+  const plain = typeof value === "object" && typeof value?.toJSON === "function" ? value.toJSON() : value;
   if (typeof plain === "string" || typeof plain === "boolean" || plain === null) return plain;
   if (typeof plain === "number") return Number.isFinite(plain) ? plain : null;
   if (typeof plain === "bigint") throw new TypeError("the text must be JSON, but it has a BigInt; convert that to a string");
@@ -42,31 +42,37 @@ export function jsonCopy(value, previous, depth = 0) {
   return Array.isArray(plain) ? copyItems(plain, previous, depth + 1) : copyFields(plain, previous, depth + 1);
 }
 
+// These two run for each keystroke, so they allocate no copy until they have found a difference.
+
 /** @type {(items: unknown[], previous: unknown, depth: number) => unknown} */
 function copyItems(items, previous, depth) {
   const old = Array.isArray(previous) ? previous : [];
-  const copy = [];
-  let isSame = old === previous && old.length === items.length;
+  let copy = old === previous && old.length === items.length ? undefined : old.slice(0, items.length);
   for (let index = 0; index < items.length; index += 1) {
-    copy.push(jsonCopy(items[index], old[index], depth) ?? null);
-    isSame &&= copy[index] === old[index];
+    const item = jsonCopy(items[index], old[index], depth) ?? null;
+    if (item !== old[index]) (copy ??= [...old])[index] = item;
   }
-  return isSame ? previous : copy;
+  return copy ?? old;
 }
 
 /** @type {(fields: Record<string, unknown>, previous: unknown, depth: number) => unknown} */
 function copyFields(fields, previous, depth) {
-  /** @type {[string, unknown][]} */
-  const entries = [];
-  let isSame = true;
-  for (const name of Object.keys(fields)) {
-    const old = ownField(previous, name);
-    const copy = jsonCopy(fields[name], old, depth);
-    if (copy !== undefined) entries.push([name, copy]);
-    isSame &&= copy === old;
+  const names = Object.keys(fields);
+  const old = hasFields(previous) ? previous : {};
+  const oldNames = Object.keys(old);
+  /** @type {Map<string, unknown> | undefined} */
+  let changes;
+  let kept = 0;
+  for (let index = 0; index < names.length; index += 1) {
+    const name = names[index];
+    const oldField = name === oldNames[index] ? old[name] : ownField(old, name);
+    const field = jsonCopy(fields[name], oldField, depth);
+    if (field !== oldField) (changes ??= new Map()).set(name, field);
+    else if (field !== undefined) kept += 1;
   }
-  return isSame && hasFields(previous) && entries.length === Object.keys(previous).length
-    ? previous : Object.fromEntries(entries);
+  if (!changes && kept === oldNames.length) return old;
+  const entries = names.map((name) => [name, changes?.has(name) ? changes.get(name) : ownField(old, name)]);
+  return Object.fromEntries(entries.filter(([, field]) => field !== undefined));
 }
 
 /**

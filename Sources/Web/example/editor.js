@@ -65,7 +65,8 @@ export function setUpEditor(byline, store) {
       if (choices.contains(document.activeElement)) bar.focus();
       choices.replaceChildren(...now.buttons.map(choiceButton));
     }
-    if (now.draft !== shown.draft) find("#draft").textContent = now.draft ? `${now.draft.text.title}\n\n${now.draft.text.body}` : "";
+    const draft = now.draft?.text;
+    if (now.draft !== shown.draft) find("#draft").textContent = draft ? `${draft.title}\n\n${draft.body}` : "";
     if (!now.mayType || now.needsReview) result = "";
     const progress = now.isUnsaved ? "" : result;
     find("#progress").textContent = now.isSaving ? "Saving…" : progress;

@@ -48,7 +48,8 @@ function articleSource(byline, id, first) {
     /** @type {Pick<OpenArticle, "setText" | "save" | "revert" | "press">} */
     methods: {
       setText: (text) => article?.setText(text),
-      save: async (details) => article?.save(details) ?? { isDone: false, outcome: "notOpen", text: "no article is open yet" },
+      save: async (details) =>
+        article?.save(details) ?? { isDone: false, outcome: "notOpen", text: "no article is open yet" },
       revert: () => article?.revert(),
       press: async (verb) => article?.press(verb),
     },

@@ -90,7 +90,8 @@ export class DraftStore {
    *   none for a store in memory
    */
   constructor(store, { window, tab, locks, browser = {} } = {}) {
-    this.#shared = sharedDrafts.get(browser) ?? { unwritten: new Map(tab?.get("drafts")), running: new Map(), watchers: new Set() };
+    this.#shared = sharedDrafts.get(browser)
+      ?? { unwritten: new Map(tab?.get("drafts")), running: new Map(), watchers: new Set() };
     sharedDrafts.set(browser, this.#shared);
     this.#window = window;
     this.#tab = tab;

@@ -88,7 +88,7 @@ export class DraftText {
    */
   set(value) {
     const mine = jsonCopy(value, this.state?.mine);
-    if (mine === undefined) throw new TypeError("setText needs the text as a JSON value; for an empty one, pass \"\" or null");
+    if (mine === undefined) throw new TypeError("setText needs a JSON value; for an empty text, pass \"\" or null");
     if (!this.state || mine === this.state.mine) return false;
     this.state = afterTyping(this.state, mine);
     this.value = value;

@@ -36,7 +36,9 @@ export function openingBar(view, { review, offered, draft }, failures) {
     // Translators: {moment} is a date with its time, such as "5 Jan, 17:30".
     sentences.push(t("Your unsaved changes from {moment} were restored.", { moment: dateAndTime(review.restoredAt) }));
   }
-  if (review?.isMerged) sentences.push(t("Your changes were merged with a newer text. Check the result before you save it."));
+  if (review?.isMerged) {
+    sentences.push(t("Your changes were merged with a newer text. Check the result before you save it."));
+  }
   if (review) choices.set("revert", t("Discard my changes"));
   if (draft) {
     // Translators: {moment} is a date with its time, such as "5 Jan, 17:30".

@@ -36,7 +36,8 @@ const definedTexts = (...texts) => texts.filter((text) => text !== undefined);
 
 /** @type {(texts: Texts, theirs: unknown, rule?: MergeRule) => {text: unknown, conflicts: string[]}} */
 function mergeInto({ base, mine, sent }, theirs, rule) {
-  return mergeVersions({ mine, theirs, bases: definedTexts(base.text, sent), normalized: definedTexts(base.normalized) }, rule);
+  const bases = definedTexts(base.text, sent);
+  return mergeVersions({ mine, theirs, bases, normalized: definedTexts(base.normalized) }, rule);
 }
 
 /** @type {(texts: Texts) => StoredText} */
@@ -65,7 +66,8 @@ export const afterSending = (state, sent) => completed({ ...state, sent, isInDou
  * @type {(state: Texts & Pick<TextState, "review">, saved: unknown, stored: StoredText) => TextState}
  */
 export function afterStoring({ mine, review }, saved, { text, revision }) {
-  return completed({ base: { text: saved, revision, normalized: isEqualJSON(text, saved) ? undefined : text }, mine, review });
+  const normalized = isEqualJSON(text, saved) ? undefined : text;
+  return completed({ base: { text: saved, revision, normalized }, mine, review });
 }
 
 /**
@@ -84,7 +86,8 @@ export function showingNormalized(state, rule) {
  */
 export function recognizedAsOwn(state, theirs, rule) {
   const { base, sent } = state;
-  if (theirs.revision === base.revision) return afterStoring(state, base.text === undefined ? theirs.text : base.text, theirs);
+  const { text: baseText = theirs.text } = base;
+  if (theirs.revision === base.revision) return afterStoring(state, baseText, theirs);
   const hasArrived = sent !== undefined && isEqualJSON(theirs.text, outgoingText({ base, mine: sent }, rule));
   return hasArrived ? afterStoring(state, sent, theirs) : undefined;
 }

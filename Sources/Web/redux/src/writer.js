@@ -191,7 +191,8 @@ export class Writer {
     }
     if (!state || !host.isOpen()) return notOpen(host.label());
     if (state.isInDoubt) {
-      return this.#noteAnswer(job, { ...notDone("failed", `${host.label()} was not saved, because it cannot be loaded`), error });
+      const text = `${host.label()} was not saved, because it cannot be loaded`;
+      return this.#noteAnswer(job, { ...notDone("failed", text), error });
     }
     const refusal = this.#refusalOf(job);
     if (refusal) return this.#noteAnswer(job, refusal);
@@ -237,14 +238,17 @@ export class Writer {
   #noteAnswer({ kind, intent }, answer) {
     // A later autosave must not hide that Publish has failed.
     const keepsFailure = this.failure?.intent !== undefined || answer.outcome === "needsReview";
-    if (kind === "explicit" || !keepsFailure) this.failure = answer.isDone ? null : { text: this.#failureText(answer), intent };
+    if (kind === "explicit" || !keepsFailure) {
+      this.failure = answer.isDone ? null : { text: this.#failureText(answer), intent };
+    }
     this.#host.onChange();
     return answer;
   }
 
   /** @param {Answer} answer */
   #failureText({ outcome, text, error }) {
-    if (error) return asSentence(t("Your text was not saved: {error}", { error: /** @type {Error} */ (error).message ?? error }));
+    const message = /** @type {Error | undefined} */ (error)?.message ?? error;
+    if (error) return asSentence(t("Your text was not saved: {error}", { error: message }));
     // In every other case, the bar says why.
     const needsCause = this.#host.isEditing() && outcome !== "needsReview" && outcome !== "staleCopy";
     return joinSentences(t("Your text was not saved."), needsCause && asSentence(translatedCause(text)));

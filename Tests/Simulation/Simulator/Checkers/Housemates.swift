@@ -8,8 +8,9 @@ final class Housemates: Checker {
     private struct Run {
         /// When a daemon on another machine was last heard, or there was none to hear.
         var inTouch: Instant?
-        /// When the router of a known network last answered.
+        /// When the router of a known network last answered, or was found to have stopped.
         var routerAnswered: Instant?
+        var isRouterAnswering = false
     }
 
     /// A silence of five periods, and the last survey that may still be valid then.
@@ -32,7 +33,11 @@ final class Housemates: Checker {
             run.inTouch = now
         }
         if case .networkSurveyed(let survey) = action {
-            run.routerAnswered = survey.gateways.contains { known.contains($0.network) } ? now : nil
+            let answers = survey.gateways.contains { known.contains($0.network) }
+            // The evidence that a companion gave until now takes the margin to expire.
+            if exchange(&run.isRouterAnswering, with: answers) || answers {
+                run.routerAnswered = now
+            }
         }
         runs[host.index] = run
         let isRecent = [run.inTouch, run.routerAnswered].contains { time in

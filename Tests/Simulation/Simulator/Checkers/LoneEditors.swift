@@ -14,7 +14,7 @@ final class LoneEditors: Checker {
         /// When a colleague last received something from the desk, or the machine had no means to
         /// notice that none does.
         var inTouch: Instant
-        /// The period in which colleagues' beacons have arrived without a gap.
+        /// The period in which colleagues' beacons have arrived without a gap or a goodbye.
         var receiving: (since: Instant, until: Instant)?
         var counters: [MemberID: (instance: Instance, counter: UInt64)] = [:]
     }
@@ -70,7 +70,7 @@ final class LoneEditors: Checker {
     }
 
     private func record(_ beacon: Beacon, at host: Host, _ simulation: Simulation) {
-        guard var run = runs[host.index], !beacon.isGoodbye,
+        guard var run = runs[host.index],
             let sender = simulation.hosts.first(where: { $0.member == beacon.member }),
             sender.process?.state.node.instance == beacon.instance,
             host.process?.state.roster.includes(beacon.member) == true,
@@ -83,7 +83,7 @@ final class LoneEditors: Checker {
         }
         let now = simulation.now
         let since = run.receiving.flatMap { now - $0.until <= Self.gap ? $0.since : nil }
-        run.receiving = (since ?? now, now)
+        run.receiving = beacon.isGoodbye ? nil : (since ?? now, now)
         run.counters[beacon.member] = (beacon.instance, beacon.counter)
         runs[host.index] = run
     }

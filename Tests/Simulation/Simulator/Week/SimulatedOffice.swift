@@ -50,6 +50,11 @@ final class SimulatedOffice {
         simulation.found(members: count, inviting: count)
         if simulation.options.seed % 11 < 4 { simulation.hosts.last?.machine = 0 }
         simulation.run(.seconds(12))
+        // Daemons on one machine do not make its network known, so their users have trusted it.
+        for host in simulation.hosts where simulation.hosts.allSatisfy({ $0.machine == 0 }) {
+            guard let network = simulation.network(of: host) else { continue }
+            simulation.ask(.setNetwork(network, isKnown: true), host)
+        }
         store = ArticleStore(articles: Int.random(in: 2...4, using: &random))
         simulation.hosts.forEach(hire)
         close()

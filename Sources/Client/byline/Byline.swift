@@ -36,7 +36,7 @@ struct Byline: AsyncParsableCommand {
               4   the claim is pending until a majority acknowledges it (policy quorum)
               5   the daemon is not responding
               6   unverified: `byline check` cannot confirm that a save is safe, or
-                  the daemon is still cut off at the end of `byline status --wait`
+                  this machine is still offline at the end of `byline status --wait`
               7   a problem was found by `byline doctor`
               64  usage error, such as an article id that contains a newline
               74  writing to standard output failed (a full disk, a closed pipe)

@@ -139,7 +139,7 @@ paths:
         '200': { description: The origins, content: { application/json: { schema: { $ref: '#/components/schemas/AllowedOrigins' } } } }
     post:
       tags: [The daemon and the board]
-      summary: Allows an origin or removes it, at once and across restarts. It does not affect seats.
+      summary: Allows an origin or removes it, at once and across restarts. It does not affect guest accounts.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [origin, allowed], properties: { origin: { type: string, description: 'As a browser writes it, such as https://cms.example' }, allowed: { type: boolean } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -334,7 +334,7 @@ paths:
   /v1/folders/declined:
     post:
       tags: [Folders]
-      summary: Records whether this editor does without a folder of her colleagues.
+      summary: Records whether this editor has declined one of the colleagues' folders.
       description: The last 256 declined names are kept.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [name, declined], properties: { name: { type: string, minLength: 1, maxLength: 64, pattern: '^[^\x00-\x1F\x7F-\x9F]+$', description: 'At most 64 bytes' }, declined: { type: boolean } } } } } }
       responses:
@@ -434,7 +434,7 @@ paths:
         '409': { $ref: '#/components/responses/Failed' }
     post:
       tags: [Documents and this machine]
-      summary: Merges the two texts, if the document still has the `revision` of the proposal.
+      summary: Merges the two versions, if the document still has the `revision` of the proposal.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [revision, text], properties: { revision: { $ref: '#/components/schemas/RevisionPrefix' }, text: { type: string, minLength: 1, description: 'The `text` of the proposal' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -445,7 +445,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       tags: [Documents and this machine]
-      summary: Opens the two texts of a conflict for comparison, like `byline compare`.
+      summary: Opens the two versions of a conflict for comparison, like `byline compare`.
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -477,7 +477,7 @@ paths:
       summary: Searches this machine for directories that may be the newsroom's folders.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: The suggestions, content: { application/json: { schema: { type: object, required: [wanted, candidates, lacksExtension], properties: { wanted: { type: array, items: { type: string }, description: 'The names of the colleagues'' folders that this editor has neither added nor declined, and of her own that are gone' }, candidates: { type: array, description: The best one first, maxItems: 5, items: { $ref: '#/components/schemas/DirectoryReport' } }, lacksExtension: { type: boolean, description: Whether LibreOffice is installed without Byline's extension } } } } } }
+        '200': { description: The suggestions, content: { application/json: { schema: { type: object, required: [wanted, candidates, lacksExtension], properties: { wanted: { type: array, items: { type: string }, description: 'The names of the colleagues'' folders that this editor has neither added nor declined, and of the editor''s own folders that are missing' }, candidates: { type: array, description: The best one first, maxItems: 5, items: { $ref: '#/components/schemas/DirectoryReport' } }, lacksExtension: { type: boolean, description: Whether LibreOffice is installed without Byline's extension } } } } } }
         '409': { $ref: '#/components/responses/Failed' }
   /v1/machine/browse:
     post:
@@ -586,7 +586,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       tags: [Waiting and hand-over]
-      summary: Claims the article if possible, and otherwise joins the line for it. A member that is already in line keeps its place.
+      summary: Claims the article if possible, and otherwise joins its queue. A member that is already in the queue keeps its place.
       description: |
         The next member in line gets the article without another request. The line is ordered by request time.
         The wait ends when the given session ends.
@@ -608,7 +608,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       tags: [Waiting and hand-over]
-      summary: Leaves the line for an article.
+      summary: Leaves an article's queue.
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -632,7 +632,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       tags: [Waiting and hand-over]
-      summary: Asks the holder for the article, and joins the line for it.
+      summary: Asks the holder for the article, and joins its queue.
       description: |
         The holder receives an `asked` event. This member receives the reply as an `answered` or `given`
         event. If the holder has been inactive both since the request and for the last two minutes, the
@@ -677,7 +677,7 @@ paths:
   /v1/history:
     get:
       tags: [Locks]
-      summary: Lists who held which article, when, and how each tenure ended, according to this daemon's journal. The newest tenure is last.
+      summary: Lists who held which article, when, and how each lock ended, according to this daemon's journal. The newest entry is last.
       parameters:
         - { name: article, in: query, schema: { $ref: '#/components/schemas/ArticleID' }, description: Only this article }
         - { name: editor, in: query, schema: { type: string, minLength: 1 }, description: 'Only this editor: a name, a member key, or at least the first 8 digits of a key' }
@@ -824,7 +824,7 @@ paths:
       summary: Marks notices as seen, so that they are not shown again. Send it only for notices that the editor has actually seen.
       description: |
         Until then, new streams repeat them. An allowed origin may not send this, so that it cannot hide a loss
-        from the editor. Its page remembers the `notice` ids that it has shown, and she dismisses them on her board.
+        from the editor. Its page remembers the `notice` ids that it has shown, and the editor dismisses them on the board.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [notices], properties: { notices: { type: array, items: { type: string, pattern: '^[0-9]{1,16}-[0-9a-f]{64}$' } }, alertsThrough: { type: [integer, 'null'], format: int64, description: 'Also marks the alerts about files as seen, up to this `lastAlert` of `GET /v1/folders`' }, alerts: { type: [array, 'null'], items: { type: integer, format: int64 }, description: 'Also marks the alerts with these `alert` numbers as seen, and no others' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -867,7 +867,7 @@ paths:
   /v1/door:
     post:
       tags: [Members and invites]
-      summary: Lets one editor on this network join by six digits, for five minutes or until the caller disconnects. It closes any earlier door. Admins only.
+      summary: Lets one editor on this network join by six digits, for five minutes or until the caller disconnects. It ends any earlier pairing. Admins only.
       requestBody: { required: true, content: { application/json: { schema: { type: object } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -877,7 +877,7 @@ paths:
   /v1/door/digits:
     post:
       tags: [Members and invites]
-      summary: Compares the six digits on the newcomer's screen. Wrong digits end her try.
+      summary: Compares the six digits on the newcomer's screen. Wrong digits end that attempt to join.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [digits], properties: { digits: { type: string, pattern: '^[0-9]{3} ?[0-9]{3}$' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -887,7 +887,7 @@ paths:
   /v1/seats:
     get:
       tags: [Seats]
-      summary: Returns the state of the gateway for guests, and this machine's seats.
+      summary: Returns the state of the gateway for guests, and the guest accounts that this machine hosts.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/SeatList' }
@@ -895,7 +895,7 @@ paths:
   /v1/seats/add:
     post:
       tags: [Seats]
-      summary: Adds a guest to the newsroom as a seat of this machine, and returns her sign-in link.
+      summary: Creates a guest account on this machine, and returns its sign-in link.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [name], properties: { name: { type: string, description: 'The guest''s name: 1 to 128 bytes of UTF-8, without control characters' }, code: { type: [string, 'null'], description: 'An invite code. An admin needs none' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -908,7 +908,7 @@ paths:
   /v1/seats/link:
     post:
       tags: [Seats]
-      summary: Ends a seat's links, tokens and streams, and returns a new sign-in link.
+      summary: Ends a guest's links, tokens and streams, and returns a new sign-in link.
       requestBody: { $ref: '#/components/requestBodies/SeatName' }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -919,7 +919,7 @@ paths:
   /v1/seats/remove:
     post:
       tags: [Seats]
-      summary: Removes a seat from the newsroom, and deletes its home. It needs no confirmation.
+      summary: Removes a guest account from the newsroom, and deletes its data directory. It needs no confirmation.
       requestBody: { $ref: '#/components/requestBodies/SeatName' }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -930,7 +930,7 @@ paths:
   /v1/seats/alerts:
     post:
       tags: [Seats]
-      summary: Gives a guest a message about a file, which is kept until she has seen it. Unix socket only.
+      summary: Gives a guest a message about a file, which is kept until the guest has seen it. Unix socket only.
       description: It replaces an earlier alert with the same text. A guest has at most 50.
       security: []
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [member, alert], properties: { member: { type: string, description: The id of the seat }, alert: { $ref: '#/components/schemas/FileAlert' } } } } } }
@@ -966,7 +966,7 @@ paths:
   /v1/seats/disable:
     post:
       tags: [Seats]
-      summary: Stops the gateway. The seats and their tokens stay. Unix socket only.
+      summary: Stops the gateway. The guest accounts and their tokens stay. Unix socket only.
       security: []
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -1033,7 +1033,7 @@ paths:
         - `base`: the revision that the new text was made from, if that is known.
         - `replaced`: after a save from a stale window, the revision that it has overwritten.
 
-        `byline-folder/replaced` says that the sender's editor has saved a free article over a colleague's text, without its changes. A watcher that had kept that text as its editor's save warns her, once. It is repeated for 30 days. Its payload has:
+        `byline-folder/replaced` says that the sender's editor has saved a free article over a colleague's text, without its changes. A watcher that had kept that text as its editor's save warns that editor, once. It is repeated for 30 days. Its payload has:
 
         - `article`: the article's id.
         - `revision`: the replaced text's revision.
@@ -1065,13 +1065,13 @@ components:
         security: []
         requestBody: { required: true, content: { application/json: { schema: { type: object, required: [code], properties: { code: { type: string } } } } } }
         responses:
-          '200': { description: Her name, content: { application/json: { schema: { type: object, required: [name], properties: { name: { type: string } } } } } }
+          '200': { description: The guest's name, content: { application/json: { schema: { type: object, required: [name], properties: { name: { type: string } } } } } }
           '401': { $ref: '#/components/responses/Error', description: 'The link was used, or has expired (`unauthorized`).' }
           '429': { $ref: '#/components/responses/Error', description: 'This address has sent too many wrong codes (`limit`).' }
     SeatSignOut:
       summary: /v1/seat/sign-out, at a gateway
       post:
-        summary: Ends the request's token and those of the CMS pages that it has signed in, and closes the seat's streams. Its other tokens stay valid.
+        summary: Ends the request's token and those of the CMS pages that it has signed in, and closes the guest's streams. Its other tokens stay valid.
         security: [{ token: [] }]
         requestBody: { $ref: '#/components/requestBodies/Nothing' }
         responses:
@@ -1087,7 +1087,7 @@ components:
     SeatLinks:
       summary: /v1/seat/links, at a gateway
       post:
-        summary: Returns a further sign-in link to the guest's own seat.
+        summary: Returns a further sign-in link to the guest's own account.
         security: [{ token: [] }]
         requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { origin: { type: [string, 'null'], description: The origin of the CMS that will get the link } } } } } }
         responses:
@@ -1295,7 +1295,7 @@ components:
     Kind: { type: string, examples: [person, agent], description: 'agent: an autonomous program' }
     EditorText: { type: string, description: 'The message for an editor, as whole sentences without a command. If it is absent, show the ordinary message' }
     AskOutlook: { type: string, examples: [kept, keptWhileUnsaved, passesIfIdle, passes], description: 'asked: what happens if the holder does not answer. The holder keeps the article, always or while it may be unsaved; or it passes to the asker, if the holder does not work on it or is an agent' }
-    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, writer: { type: [string, 'null'], description: 'Who has overwritten the file: a member''s id, `here`, or `elsewhere` if that is unknown. Her next overwrite within two minutes updates this alert, and notifies nobody, unless the editor has read it' }, holdersWrite: { anyOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'With `writer`: when the holder''s text was last written to the file. An overwrite after another such write gets an alert of its own' }, endsWhenRead: { type: [boolean, 'null'], description: 'The warning ends when it is marked as seen, because no later event ends it' }, recurs: { type: [boolean, 'null'], description: 'A restarted watcher raises the alert again. It is not stored, and a repetition replaces it' }, describesHolder: { type: [boolean, 'null'], description: 'For `fileHeld`: while a colleague''s lock keeps the editor out, the daemon replaces the texts with what it knows about that colleague, and keeps them current' }, lostText: { type: [boolean, 'null'], description: 'A text was overwritten, displaced or deleted, so the desktop notification has the urgency critical' }, keptVersion: { type: [boolean, 'null'], description: 'The event''s `keptVersion`' }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence' }, translations: { type: [object, 'null'], additionalProperties: { type: string }, description: 'For a guest: `editorText` by language' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } }
+    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, writer: { type: [string, 'null'], description: 'Who has overwritten the file: a member''s id, `here`, or `elsewhere` if that is unknown. Another overwrite by the same person within two minutes updates this alert, and notifies nobody, unless the editor has read it' }, holdersWrite: { anyOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'With `writer`: when the holder''s text was last written to the file. An overwrite after another such write gets an alert of its own' }, endsWhenRead: { type: [boolean, 'null'], description: 'The warning ends when it is marked as seen, because no later event ends it' }, recurs: { type: [boolean, 'null'], description: 'A restarted watcher raises the alert again. It is not stored, and a repetition replaces it' }, describesHolder: { type: [boolean, 'null'], description: 'For `fileHeld`: while a colleague''s lock keeps the editor out, the daemon replaces the texts with what it knows about that colleague, and keeps them current' }, lostText: { type: [boolean, 'null'], description: 'A text was overwritten, displaced or deleted, so the desktop notification has the urgency critical' }, keptVersion: { type: [boolean, 'null'], description: 'The event''s `keptVersion`' }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence' }, translations: { type: [object, 'null'], additionalProperties: { type: string }, description: 'For a guest: `editorText` by language' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } }
     LanguageSetting: { type: object, required: [language, chosen], properties: { language: { type: string, description: 'The code of the language in use, such as de' }, chosen: { type: [string, 'null'], description: Null while the locale decides } } }
     FolderList:
       type: object
@@ -1303,12 +1303,12 @@ components:
       properties:
         folders: { type: array, items: { $ref: '#/components/schemas/FolderReport' } }
         alerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The last 20 events about files, oldest first' }
-        openAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'Those whose cause has not ended. For a guest: her own alerts, until she has seen them' }
+        openAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'Those whose cause has not ended. For a guest: the guest''s own alerts, until they are marked as seen' }
         unseenAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The open alerts that have not been marked as seen. One that only reports what happened then leaves `openAlerts` too. Up to 100 of the type `fileChanged` outlast later alerts and restarts' }
         lastAlert: { type: integer, format: int64, description: 'The number of the newest alert, for `POST /v1/notices/seen`' }
         declined: { type: array, items: { type: string }, description: 'The colleagues'' folders that this editor does not use; absent for a guest' }
         openedKinds: { type: array, items: { type: string }, description: 'The lower-case extensions that POST /v1/documents/{article}/open accepts; it may still refuse a file by its content. Absent for a guest' }
-        protection: { $ref: '#/components/schemas/Protection', description: 'Only for a guest: that of her host. She is protected if both this and `protection` in her seat''s DaemonSummary say so' }
+        protection: { $ref: '#/components/schemas/Protection', description: 'Only for a guest: that of the hosting machine. The guest is protected if both this and `protection` in the guest account''s DaemonSummary say so' }
     FolderReport:
       type: object
       required: [name, path, mode, fileCount, files, openOutside, warnings]
@@ -1393,7 +1393,7 @@ components:
             type: object
             required: [own]
             properties:
-              author: { type: string, description: The author as a message names her }
+              author: { type: string, description: The author's name as messages show it }
               editor: { type: string, description: The editor's name alone }
               own: { type: boolean, description: Whether this editor wrote it }
               at: { $ref: '#/components/schemas/Time' }
@@ -1416,8 +1416,8 @@ components:
       required: [by, since, at]
       properties:
         by: { $ref: '#/components/schemas/Holder' }
-        since: { $ref: '#/components/schemas/Time', description: When she claimed the article }
-        at: { $ref: '#/components/schemas/Time', description: When she reported the save }
+        since: { $ref: '#/components/schemas/Time', description: When the editor claimed the article }
+        at: { $ref: '#/components/schemas/Time', description: When the editor reported the save }
     Holder:
       type: object
       required: [member, editor, device, self, kind, agent]
@@ -1563,7 +1563,7 @@ components:
       properties:
         session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$' }
         agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: The name of the agent that uses the session; omit it if a person uses the session }
-        exclusive: { type: [boolean, 'null'], description: 'Whether the session shares its claims with no other program on this machine; if omitted, an existing session keeps its setting. It shares no place in line either: a person''s `wait` or `ask` replaces an agent''s, and her `take` ends its claim' }
+        exclusive: { type: [boolean, 'null'], description: 'Whether the session shares its claims with no other program on this machine; if omitted, an existing session keeps its setting. It shares no place in line either: a person''s `wait` or `ask` replaces an agent''s, and a person''s `take` ends the agent''s claim' }
     LockAnswer:
       type: object
       required: [outcome, text, lock]
@@ -1637,7 +1637,7 @@ components:
         version: { type: string, description: 'The version of the member''s daemon, if this daemon has received it since starting' }
         tooOld: { type: boolean, description: 'Present and true if the member''s daemon is too old to work with this one' }
         host: { type: string, description: 'For a seat: the id of the member that hosts it' }
-        rank: { type: integer, description: 'For an admin: her place among the admins, from 1. She can remove only those with a higher number' }
+        rank: { type: integer, description: 'For an admin: the position among the admins, from 1. An admin can remove only those with a higher number' }
         lastHeard: { $ref: '#/components/schemas/Time', description: 'When this daemon last heard the member; absent if it never has, and for itself' }
     FormerMember:
       type: object

@@ -14,16 +14,17 @@ struct Bylined: AsyncParsableCommand {
         commandName: "bylined",
         abstract: "Show the editors on a LAN who is working on which article.",
         discussion: """
-            Every editor's machine runs one bylined. The daemons find each other by mDNS and \
-            need no server. First create a home directory with `byline init` or `byline join`. \
-            Then start bylined, and query it with `byline who`, `byline locks` and `byline watch`.
+            Every editor's machine runs one bylined. The daemons find each other by mDNS and need \
+            no server. First create a data directory with `byline init` or `byline join`. Then \
+            start bylined, and query it with `byline who`, `byline locks` and `byline watch`.
 
             EXIT STATUS
               0  stopped cleanly by SIGTERM or SIGINT
               1  could not start or continue; the last line of the log gives the cause
               64 invalid usage
               74 could not write to standard output, for example this help
-              78 the database or the key is unusable, or another machine uses the home
+              78 the database or the key is unusable, or another machine uses the
+                 data directory
             """,
         version: "bylined \(Version.current)",
         subcommands: [
@@ -34,7 +35,7 @@ struct Bylined: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The directory for the daemon's state and socket. Default: $BYLINE_HOME, or "
+            "The data directory, for the daemon's state and socket. Default: $BYLINE_HOME, or "
                 + "else the per-user state directory.",
             valueName: "dir"))
     var home: String?

@@ -55,7 +55,7 @@ export interface Member extends Omit<Holder, "agent"> {
   /** Whether it is another machine of this editor. */
   own: boolean;
   away?: AwayNote;
-  /** For a guest, the member whose machine has her seat. */
+  /** For a guest, the member whose machine hosts the guest account. */
   host?: string;
   /** An id that the linked machines of one editor share. Equal names alone do not make one person. */
   person?: string;
@@ -90,9 +90,9 @@ export interface Waiter {
   who: Holder;
   asks: boolean;
   note?: string | null;
-  /** The message of her request. Only the holder and the asker get it. */
+  /** The message of the request. Only the holder and the asker get it. */
   message?: string;
-  /** When her request arrived. Only the holder gets it. */
+  /** When the request arrived. Only the holder gets it. */
   askedAt?: string;
 }
 /** What happens to an article if its holder does not answer a request for it. */
@@ -194,7 +194,7 @@ export interface NewsroomState {
  * - `edit`: load the text, and start the article.
  * - `ask`, `wait`, `unwait`, `give`, `decline`: dispatch `askForArticle`, `waitForArticle`, `stopWaiting`,
  *   `giveArticle` or `declineRequest`.
- * - `take`, `takeAnyway`: ask her to confirm, and start the article with that detail.
+ * - `take`, `takeAnyway`: ask the user to confirm, and start the article with that detail.
  * - `withdraw`: stop the article, whose claim waits for a majority (policy `quorum`).
  */
 export type Offer = "edit" | "ask" | "wait" | "unwait" | "take" | "takeAnyway" | "withdraw" | "give" | "decline";
@@ -202,9 +202,9 @@ export type Offer = "edit" | "ask" | "wait" | "unwait" | "take" | "takeAnyway" |
 export interface ArticleStatus {
   /**
    * - `free`: nobody has it. No article is free during an `Outage`.
-   * - `mine`: the editor has it, in this tab or elsewhere. Only `isMine` says whether she may type.
-   * - `needsText`: she has it, but this tab lacks its current text, as when her turn has come. Load the text, and then
-   *   start the article with `{ revision, latest: true }`.
+   * - `mine`: the user holds it, in this tab or elsewhere. Only `isMine` says whether the user may type.
+   * - `needsText`: the user holds it, but this tab lacks its current text, for example after waiting in line. Load the
+   *   text, and then start the article with `{ revision, latest: true }`.
    * - `editing`: a colleague holds it.
    * - `gone`: that colleague has left or crashed, and the lock lasts a little longer.
    * - `reserved`: that colleague has reserved it, and is offline. The lock can last for days.
@@ -218,7 +218,7 @@ export interface ArticleStatus {
   holder: Holder | null;
   /** Such as "Grace is editing", in the language of `<html lang>`. */
   label: string;
-  /** Sentences about her place in the line, or about a colleague's request; often empty. */
+  /** Sentences about the user's place in the queue, or about a colleague's request; often empty. */
   detail: string;
   offers: Offer[];
   /**
@@ -363,12 +363,12 @@ export interface EditingDetails {
   owner?: string;
   /**
    * Declares the text current, and records its `revision`. Only for a text that was loaded while this tab held the
-   * article, or while its status was `needsText`. Without her lock, it records nothing.
+   * article, or while its status was `needsText`. Without the lock, it records nothing.
    */
   latest?: boolean;
   /**
    * The editor has just asked for the article, which verifies a lock while the daemon is alone. With
-   * `serverChecksBase`, it also lets her save without a lock, if Byline cannot be reached or cannot confirm one now.
+   * `serverChecksBase`, it also permits a save without a lock, if Byline cannot be reached or cannot confirm one now.
    */
   confirmed?: boolean;
   /**
@@ -398,12 +398,12 @@ export interface RequestCreator<Details> {
  * - `left`: the app stopped before the article was claimed.
  *
  * Start it as soon as you have loaded the text, and let the editor type only while `isMine` is true. When `editingOf`
- * says `stale`, `lost` or `refused`, show its `text`, and keep her text on the screen.
+ * says `stale`, `lost` or `refused`, show its `text`, and keep the user's text on the screen.
  * - **Pass the revision that the form has loaded.** Another one says that the form now has that text. While changes
  *   are reported as unsaved, it makes the text `stale` instead, unless it is the form's own save. So call
  *   `setUnsaved(article, false)` before you replace a text.
  * - A stop that is immediately followed by a start with the same revision continues the same form, including its
- *   saves. A component that mounts again must therefore keep her text, and not return to a cached one.
+ *   saves. A component that mounts again must therefore keep the user's text, and not return to a cached one.
  * - To replace a `stale` text, load it, and dispatch a stop, immediately followed by a start with
  *   `{ revision, latest: true }`. That releases nothing.
  */
@@ -424,14 +424,16 @@ export interface StopCreator extends RequestCreator<EditingDetails> {
  * Asks the holder for an article, and joins its line. Dispatching it, or one of the next four, gives a
  * `Promise<Answer>`, which never fails. If `isDone` is false, show its `editorText`, or else its `text`.
  *
- * When the editor's turn comes, this tab holds the article for her, and its status is `needsText`. The tab leaves the
- * line once a start has got the article, or when it closes. Her place lasts until the holder's time to answer is over,
- * even if the holder declines. The reply arrives as `events.questionAnswered`: show its `editorText`.
+ * When the editor's turn comes, this tab holds the article, and its status is `needsText`. The tab leaves the queue
+ * once it has started to edit the article, or when it closes. The editor stays in the queue until the holder's time to
+ * answer is over, even if the holder declines.
+ *
+ * The reply arrives as `events.questionAnswered`: show its `editorText`.
  */
 export const askForArticle: RequestCreator<{ message?: string }>;
 /** Joins the line without asking the holder, for as long as the tab is open. */
 export const waitForArticle: RequestCreator<{}>;
-/** Leaves the line. If her turn has come, it releases the article. */
+/** Leaves the queue. If the user's turn has come, it releases the article. */
 export const stopWaiting: RequestCreator<{}>;
 /** Grants the oldest request for an article. `onYield` is called first if the text has unsaved changes. */
 export const giveArticle: RequestCreator<{}>;
@@ -526,8 +528,9 @@ export interface Options {
   /**
    * Says that every route of the server has the check of integrator/README.md. A text whose revision the app has named
    * is then blocked only if it is known to be outdated, and the editor may choose to save while Byline cannot be
-   * reached. If she loses the article and gets it back, `<byline-lock>` also offers to keep her text, unless Byline
-   * knows of a newer save. That text keeps its old revision, so the server refuses it if the colleague did save.
+   * reached. If the editor loses the article and gets it back, `<byline-lock>` also offers to keep the editor's text,
+   * unless Byline knows of a newer save. That text keeps its old revision, so the server refuses it if the colleague
+   * did save.
    *
    * While no daemon answers, `open` and `whileHolding` go on without a lock by themselves, unless the page last saw a
    * colleague holding the article.
@@ -560,8 +563,8 @@ export interface Byline<Root = any> {
     /** It also names a colleague whose machine is off. To show who is editing, use `statusOf`. */
     holderOf(state: Root, article: string): Holder | undefined;
     /**
-     * False without a live connection, for an unverified lock, and in a tab whose claim or text is outdated. When her
-     * turn has come, it is false until the next start.
+     * False without a live connection, for an unverified lock, and in a tab whose claim or text is outdated. When the
+     * user's turn has come, it is false until the next start.
      */
     isMine(state: Root, article: string): boolean;
     changesOf(state: Root, article: string): Changes | undefined;
@@ -583,7 +586,7 @@ export interface Byline<Root = any> {
    * - `failed`: the daemon did not answer, or the callback threw `error` or took more than a minute. Or
    *   `<byline-lock>` was replaced, or loaded a text, before the callback could run.
    * - `notOpen`: this tab has not started the article. Save a new article directly, and start it once it has an id.
-   *   If its start was refused and a colleague has the article, `text` names her, and `lock` is hers.
+   *   If its start was refused and a colleague has the article, `text` names that colleague, and `lock` is set.
    */
   save(article: string, callback: SaveCallback): Promise<ExplainedAnswer>;
   /**
@@ -786,8 +789,8 @@ export function setUpByline(options?: SetUpOptions): Promise<SetUpClient>;
  * - `editing`: the bar is hidden, shows a colleague's request, or warns that the editor works without a lock.
  * - `locked`, `lost`: it names the holder, and has a button for each `Offer`.
  * - `outdated`: it offers to load the current text, and asks first if the form may have unsaved changes.
- * - `waiting`, `offline`: it says what is happening, or why Byline cannot be reached. She can keep typing during an
- *   outage. If she turns out not to have the article, the form becomes read-only, so that she can copy her text.
+ * - `waiting`, `offline`: it says what is happening, or why Byline cannot be reached. The user can keep typing during
+ *   an outage. If the user turns out not to hold the article, the form becomes read-only, and its text can be copied.
  *
  * While the form is locked, and while `load` runs:
  * - Text fields and editable regions are read-only, also in open shadow roots. If a widget reads `readonly` only when
@@ -873,7 +876,7 @@ export interface SignInOptions {
  * Gets a token from the first of these sources that applies, and keeps it in `localStorage`:
  * 1. `code`.
  * 2. An unrevoked token in `localStorage`, even if its daemon does not answer.
- * 3. A visit to her own board, if a local daemon allows the page. It returns with `#byline=CODE`. A frame is never sent
+ * 3. A visit to the board, if a local daemon allows the page. It returns with `#byline=CODE`. A frame is never sent
  *    there, and a tab that was there is sent again only after a reload.
  * 4. None, if a local daemon answers, there is no `gateway`, or the browser blocks the gateway. The token is empty.
  * 5. A visit to the guest's board, which returns with `#seat=CODE`.

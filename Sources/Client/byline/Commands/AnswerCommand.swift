@@ -30,7 +30,7 @@ struct AnswerCommand: AsyncParsableCommand {
     @Option(
         name: .customLong("in"),
         help: ArgumentHelp(
-            "Say when you will be done. The colleague stays in line.", valueName: "duration"))
+            "Say when you will be done. The colleague stays in the queue.", valueName: "duration"))
     var later: DurationArgument?
 
     @Option(name: .long, help: "A message for the colleague.")

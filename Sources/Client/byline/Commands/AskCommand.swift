@@ -10,15 +10,16 @@ struct AskCommand: AsyncParsableCommand {
             `byline watch` and `byline notices` show the answer. With --wait, this command shows \
             it too.
 
-            If the holder doesn't answer, and does no work that Byline sees during the whole \
-            --within period and the two minutes before it ends, the article passes to you. It does \
-            not pass if it is reserved, or if it was claimed by hand and its holder is using the \
-            computer. With --wait, you claim the article if it is no longer held.
+            The article passes to you if the holder neither answers nor works during the --within \
+            period. If that period is shorter than two minutes, the holder must also have been \
+            idle for two minutes when it ends. The article does not pass if it is reserved, or if \
+            it was claimed by hand and its holder is using the computer. With --wait, you claim \
+            the article if it is no longer held.
 
-            Asking puts you in line for the article; `byline unwait` leaves the line. If the \
-            holder declines, you leave the line. An unanswered request expires 15 s after \
+            Asking also puts you in the article's queue. You leave the queue when the holder \
+            declines, or when you run `byline unwait`. An unanswered request expires 15 s after \
             --within, even while this machine is off or asleep. If the holder names a time, you \
-            stay in line until an hour after that time.
+            stay in the queue until an hour after that time.
 
             EXAMPLES
               byline ask budget-2025 "I need five minutes"

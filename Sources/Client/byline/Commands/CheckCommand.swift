@@ -26,11 +26,11 @@ struct CheckCommand: AsyncParsableCommand {
 
             EXIT STATUS
               0   your daemon confirms that the token is the holder's
-              3   someone else holds the article, nobody holds it, the holder is gone, or a
-                  different revision was saved last
+              3   someone else holds the article, nobody holds it, the holder is offline,
+                  or a different revision was saved last
               4   the claim is pending until a majority acknowledges it (policy quorum)
               5   the daemon is not responding
-              6   unverified: your daemon is cut off, has just woken or started, or does
+              6   unverified: this machine is offline, has just woken or started, or does
                   not know the claim; or you are alone and must claim the article again
               64  usage error, or the token belongs to two claims and --claim is missing
             """)

@@ -8,10 +8,10 @@ struct ClaimCommand: AsyncParsableCommand {
         abstract: "Lock an article so that you can edit it.",
         discussion: """
             You can claim an article that is free or orphaned, which means that its holder has \
-            been gone for 15 s. If someone else holds it, or the orphan has unsaved changes, the \
-            command names the holder and exits with status 3; see `byline take`. Claiming an \
-            article that you already hold keeps its token, changes its note, title or desk if you \
-            give one, and verifies the lock if you are alone in the office.
+            been offline for 15 s. If someone else holds it, or its offline holder has unsaved \
+            changes, the command names the holder and exits with status 3; see `byline take`. \
+            Claiming an article that you already hold keeps its token, changes its note, title or \
+            desk if you give one, and verifies the lock if you are alone in the office.
 
             With --reserve, the lock stays yours while this machine is off, for up to seven days. \
             It does not pass to a colleague who waits or asks for it, but a colleague can still \
@@ -19,13 +19,13 @@ struct ClaimCommand: AsyncParsableCommand {
             you already hold.
 
             If you name several articles, you get all or none. The command lists those that are \
-            unavailable. A directory is no article: it is skipped, or refused if you name nothing \
-            else.
+            unavailable. Directories are skipped, and the command fails if you name only \
+            directories.
 
-            With --wait, you join the line for the article and see your position. When the article \
-            is released or orphaned, it passes to the member who has waited longest. You \
-            leave the line when you press Ctrl-C, run `byline unwait`, or reach the time limit \
-            (exit status 3). The time limit also runs while this machine is asleep.
+            With --wait, you join the article's queue and see your position. When the article is \
+            released or orphaned, it passes to the member who has waited longest. You leave the \
+            queue when you press Ctrl-C, run `byline unwait`, or reach the time limit (exit status \
+            3). The time limit also runs while this machine is asleep.
 
             Under the policy `quorum`, you hold the article once a majority has acknowledged your \
             claim. If that takes longer than --wait (2 s without it), the command lists the \

@@ -8,9 +8,9 @@ struct ConfigCommand: AsyncParsableCommand {
         discussion: """
             Every option of `bylined` that this command lists can be set in three places. The \
             command line overrides the environment (BYLINE_PORT for --port), which overrides the \
-            file ~/.config/byline/config.toml. A home selected with --home or $BYLINE_HOME has its \
-            own config.toml. The options --home and --record are not settings and cannot be set in \
-            the file.
+            file ~/.config/byline/config.toml. A data directory selected with --home or \
+            $BYLINE_HOME has its own config.toml. The options --home and --record are not settings \
+            and cannot be set in the file.
 
             This command shows the settings of the running daemon. If no daemon is running, it \
             shows the settings for the next start. A daemon that systemd starts does not inherit \

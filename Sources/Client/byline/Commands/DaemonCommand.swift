@@ -16,8 +16,8 @@ struct DaemonCommand: AsyncParsableCommand {
             without an editor that keeps revisions and history while all other machines are off. \
             It prompts for an invite code or reads it from standard input, joins as the system \
             user _byline, and starts a system service. From then on, root's `byline` commands on \
-            that machine apply to this member, whose home is /var/lib/byline. `uninstall` stops \
-            the service permanently.
+            that machine apply to this member, whose data directory is /var/lib/byline. \
+            `uninstall` stops the service permanently.
 
             EXAMPLES
               byline daemon status

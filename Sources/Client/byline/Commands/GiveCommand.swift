@@ -11,10 +11,10 @@ struct GiveCommand: AsyncParsableCommand {
             """,
         discussion: """
             The article goes directly to MEMBER: nobody can claim it in between, not even the \
-            first in line. MEMBER is an editor's name, one word of it, or a device name; see \
-            `byline members`. Of her linked machines, the one that is here and was active last \
-            gets it. The exit status is 3 if the member is not here or you don't hold the \
-            article, and 1 if there is no such member.
+            first colleague in the queue. MEMBER is an editor's name, one word of it, or a device \
+            name; see `byline members`. If the colleague has linked several machines, the article \
+            goes to the connected one that was used last. The exit status is 3 if the member is \
+            not connected or you don't hold the article, and 1 if there is no such member.
 
             If the article has unsaved changes, your programs first get 5 s to save them.
 

@@ -7,20 +7,21 @@ struct HistoryCommand: AsyncParsableCommand {
         commandName: "history",
         abstract: "List who held which article, and when.",
         discussion: """
-            Shows each tenure and how it ended. Your daemon records every lock change that it \
-            learns of, with the signed entry as evidence, and keeps it for 90 days (`bylined \
-            --history-days`). It fetches missed changes from other members when it connects to \
-            them. FROM and UNTIL are times on the holder's clock. LEARNED, shown for a single \
-            article, is when your daemon, or the daemon that reported the claim, learned of it.
+            Shows each period in which somebody held an article, and how it ended. Your daemon \
+            records every lock change that it learns of, with the signed entry as evidence, and \
+            keeps it for 90 days (`bylined --history-days`). It fetches missed changes from other \
+            members when it connects to them. FROM and UNTIL are times on the holder's clock. \
+            LEARNED, shown for a single article, is when your daemon, or the daemon that reported \
+            the claim, learned of it.
 
             Entries are ordered by FROM, the newest last. If a holder's clock was wrong, that \
-            tenure can therefore stand before an earlier one, or after a later one.
+            holder's entry can therefore appear in the wrong place.
 
             Times are in your time zone. --at takes 15:00, \
             "yesterday 15:00", "2025-11-23 15:00" or an RFC 3339 time. --since and --until take \
             a time, a day, or a duration such as 30m, 12h, 7d, 2w or 1y. Both include that day.
 
-            The table shows the newest 1,000 tenures, and --csv and --json export all of them. \
+            The table shows the newest 1,000 entries, and --csv and --json export all of them. \
             With --csv, values that a spreadsheet would treat as a formula are prefixed with an \
             apostrophe.
 
@@ -64,7 +65,7 @@ struct HistoryCommand: AsyncParsableCommand {
     @Flag(name: .long, help: "Print CSV (RFC 4180) for spreadsheets.")
     var csv = false
 
-    @Flag(name: .long, help: "With --json, include the signed changes that prove each tenure.")
+    @Flag(name: .long, help: "With --json, include the signed changes that prove each entry.")
     var evidence = false
 
     @OptionGroup var daemon: DaemonOptions

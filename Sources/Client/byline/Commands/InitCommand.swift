@@ -12,15 +12,16 @@ struct InitCommand: AsyncParsableCommand {
             start the daemon afterwards.
 
             The policy cannot be changed later. Under `advisory`, a claim never waits, even on a \
-            machine that is cut off. If two editors then hold the same article, one of them loses \
+            machine that is offline. If two editors then hold the same article, one of them loses \
             it when their machines reconnect. Under `quorum`, a claim waits until a majority of \
             all members has acknowledged it, so a minority cannot claim anything. An article then \
             has one holder, unless a member's key was copied, its disk was restored or it is \
-            dishonest, or `byline recover` replaced machines that still run. A holder who is cut \
-            off during a take-over can still save for a few seconds.
+            dishonest, or `byline recover` replaced machines that still run. A holder whose \
+            connection fails during a take-over can still save for a few seconds.
 
-            With --replace, a member starts afresh, as when the founder has gone or the policy \
-            must change. Each colleague then follows with `byline join --replace`.
+            With --replace, you leave your present newsroom and create a new one. Use it if the \
+            founder has left, or if you need the other policy. Each colleague then runs `byline \
+            join --replace`.
 
             EXAMPLES
               byline init Gazette --name Ada

@@ -8,13 +8,13 @@ struct InviteCommand: AsyncParsableCommand {
         abstract: "Let a colleague join, by six digits or with a code.",
         discussion: """
             With --nearby, a colleague on this network runs `byline join --nearby`, or opens \
-            Byline from the application menu, and you type the six digits on that screen. It waits \
-            for five minutes, and admits one editor.
+            Byline from the application menu, and you type the six digits on that screen. The \
+            command waits for five minutes, and admits one editor.
 
-            Otherwise it creates a code. The code works once, unless you pass --uses. \
-            Anyone who has it can join, so share it \
-            privately: read it aloud, or let the newcomer scan the QR code with a phone. The code \
-            is the last word of the output, and is shown only once.
+            Without --nearby, the command creates an invite code. The code works once, unless you \
+            pass --uses. Anyone who has it can join, so share it privately: read it aloud, or let \
+            the newcomer scan the QR code with a phone. The code is the last word of the output, \
+            and is shown only once.
 
             EXAMPLES
               byline invite --nearby

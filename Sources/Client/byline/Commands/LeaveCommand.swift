@@ -7,13 +7,14 @@ struct LeaveCommand: AsyncParsableCommand {
         abstract: "Leave the newsroom permanently.",
         discussion: """
             Your locks are released, and this machine's key can never rejoin. To join again, use \
-            `byline join` with a new invite code. An admin who has colleagues cannot leave: a \
-            more senior admin must remove her.
+            `byline join` with a new invite code. If you are an admin and have colleagues, you \
+            cannot leave. Ask a more senior admin to remove you.
 
-            If you are the only member, the daemon stops, and the key and the newsroom's \
-            history move into a directory beside the home. Folders and kept versions stay.
+            If you are the only member, the daemon stops, and the key and the newsroom's history \
+            move into a new directory beside the data directory. Your folders and kept versions \
+            stay.
 
-            To leave the line for an article, use `byline unwait`.
+            To leave an article's queue, use `byline unwait`.
             """)
 
     @OptionGroup var consent: ConsentOption

@@ -6,11 +6,12 @@ struct NetworksCommand: ParsableCommand {
         commandName: "networks",
         abstract: "List, trust or forget the networks that count as the office.",
         discussion: """
-            On a known network you may save while you hear no colleague, even if you did not see \
-            them leave. The first network on which your daemon meets a colleague is known at once. \
-            A later one may be a phone's hotspot, so it is known after 4 hours with colleagues \
-            there, or when you trust it. Your own machines, which are linked to this one or have \
-            your editor name, do not count as colleagues.
+            A known network is one that Byline treats as your office. There, you may save even if \
+            your machine can reach no colleague and did not see them leave. The first network on \
+            which your daemon meets a colleague is known at once. A later one may be a phone's \
+            hotspot, so it is known after 4 hours with colleagues there, or when you trust it. \
+            Your own machines, which are linked to this one or have your editor name, do not count \
+            as colleagues.
 
             EXAMPLES
               byline networks
@@ -62,8 +63,9 @@ struct NetworksCommand: ParsableCommand {
             commandName: "trust",
             abstract: "Count a network as the office, for example after its router was replaced.",
             discussion: """
-                Trust only a network on which you would hear your colleagues. At home or on a \
-                hotspot, you could then save an article that a colleague is working on.
+                Trust only a network on which your machine would reach any colleague who is \
+                working. At home or on a hotspot, you could then save an article that a colleague \
+                is working on.
 
                 EXAMPLES
                   byline networks trust

@@ -14,10 +14,10 @@ struct NoticesCommand: AsyncParsableCommand {
             It also lists the articles that a colleague gave you unasked, and the requests that \
             you missed. Those notices end with the lock, or when the daemon restarts.
 
-            Alerts about your files are listed too. Up to 100 alerts that a text may be lost, such \
-            as an overwritten save, stay across restarts until you have seen them, or until their \
-            versions expire. One that still applies, such as an open conflict, then stays in \
-            `byline`.
+            Alerts about your files are listed too. An alert about possible loss, such as an \
+            overwritten save, stays across restarts until you have seen it or its versions expire. \
+            Byline keeps up to 100 such alerts. If an alert that you have seen still applies, such \
+            as an open conflict, `byline` without a command keeps showing it.
 
             EXAMPLES
               byline notices

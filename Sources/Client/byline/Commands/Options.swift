@@ -62,7 +62,7 @@ struct ClaimOptions: ParsableArguments {
     @Option(name: .long, help: "A note for your colleagues.")
     var note: String?
 
-    @Flag(name: .long, help: "Claim an absent holder's article even if you are cut off.")
+    @Flag(name: .long, help: "Claim an absent holder's article even if you are offline.")
     var offline = false
 
     @OptionGroup var revision: RevisionOption

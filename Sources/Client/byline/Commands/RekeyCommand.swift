@@ -6,7 +6,7 @@ struct RekeyCommand: AsyncParsableCommand {
         commandName: "rekey",
         abstract: "Move a member to a new machine, or replace a stolen key.",
         discussion: """
-            Use it when an editor gets a new laptop, or when her key was stolen or copied.
+            Use it when an editor gets a new laptop, or when an editor's key was stolen or copied.
 
             For admins only. The old key is revoked within a second, on every machine that has a \
             copy of it. The last word of the output is an invite code. Give it to the editor in \

@@ -9,14 +9,15 @@ struct RemoveCommand: AsyncParsableCommand {
             For admins only. Within a second, the other members disconnect from the member, \
             release its locks and change the newsroom key. Offline members learn of the removal \
             when they reconnect. The removed member gets a notice with your reason. The other \
-            members get no notice, but `byline members --former` shows them the reason for good.
+            members get no notice, but `byline members --former` shows them the reason, which is \
+            kept permanently.
 
             A removed key can never rejoin. Its editor can join again with a new code from `byline \
             invite`. You cannot remove an admin who is more senior than you.
 
             Under the policy `quorum`, a majority of the current voters must agree, and the \
-            removed member does not count. If too few are here, new claims block until enough are \
-            back. The confirmation prompt warns of this.
+            removed member does not count. If too few voters are connected, new claims block until \
+            enough are back. The confirmation prompt warns of this.
 
             EXAMPLES
               byline remove Grace --reason "the laptop was stolen"
@@ -25,7 +26,7 @@ struct RemoveCommand: AsyncParsableCommand {
 
     @OptionGroup var target: MemberArgument
 
-    @Option(name: .long, help: "The reason, which stays on every member's machine for good.")
+    @Option(name: .long, help: "The reason, which stays on every member's machine permanently.")
     var reason: String?
 
     @OptionGroup var consent: ConsentOption

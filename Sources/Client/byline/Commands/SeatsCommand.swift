@@ -7,8 +7,9 @@ struct SeatsCommand: ParsableCommand {
         commandName: "seats",
         abstract: "Let colleagues with a Mac, Windows or a phone take part in a browser.",
         discussion: """
-            A seat is a member whose daemon runs on this machine, while its guest has the board or \
-            a CMS open in her browser. Use a machine that is always on.
+            A guest does not install anything, and uses the board or a CMS in a browser. This \
+            machine runs a daemon for each guest account (seat), so use a machine that is always \
+            on.
 
             EXAMPLES
               byline seats enable
@@ -25,8 +26,9 @@ struct SeatsCommand: ParsableCommand {
             commandName: "enable",
             abstract: "Start the gateway through which guests reach this machine.",
             discussion: """
-                It runs whenever the daemon does. Without a certificate it makes its own, which \
-                each guest must accept. Any option replaces all the earlier ones.
+                The gateway runs whenever the daemon does. If you give it no certificate, it \
+                creates its own, which each guest must accept in the browser. If you pass any \
+                option, all the options that you passed earlier are forgotten.
                 """)
 
         @Option(
@@ -72,8 +74,8 @@ struct SeatsCommand: ParsableCommand {
     struct Add: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "add",
-            abstract: "Add a guest to the newsroom, and print her sign-in link.",
-            discussion: "It needs an admin, or an invite code from one.")
+            abstract: "Add a guest to the newsroom, and print a sign-in link.",
+            discussion: "You must be an admin, or have an invite code from an admin.")
 
         @Argument(help: "The guest's name, as colleagues will see it.")
         var name: String
@@ -93,7 +95,7 @@ struct SeatsCommand: ParsableCommand {
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "List this machine's seats.")
+            abstract: "List the guest accounts that this machine hosts.")
 
         @OptionGroup var daemon: DaemonOptions
 
@@ -136,7 +138,7 @@ struct SeatsCommand: ParsableCommand {
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "remove",
-            abstract: "Remove a guest from the newsroom, and release her locks.")
+            abstract: "Remove a guest from the newsroom, and release the guest's locks.")
 
         @Argument(help: "The guest's name.")
         var name: String
@@ -157,7 +159,7 @@ struct SeatsCommand: ParsableCommand {
     struct Disable: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "disable",
-            abstract: "Stop the gateway. The guests stay members, and signed in.")
+            abstract: "Stop the gateway. The guests remain members and stay signed in.")
 
         @OptionGroup var daemon: DaemonOptions
 

@@ -54,7 +54,7 @@ struct TakeCommand: AsyncParsableCommand {
 
     @OptionGroup var agent: AgentOption
 
-    @Flag(name: .long, help: "Take the article over even if you are cut off.")
+    @Flag(name: .long, help: "Take the article over even if you are offline.")
     var offline = false
 
     @OptionGroup var daemon: DaemonOptions

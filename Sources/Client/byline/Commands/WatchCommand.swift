@@ -19,8 +19,8 @@ struct WatchCommand: AsyncParsableCommand {
 
             If the daemon restarts, for example during an upgrade, the command reports the restart \
             and then the changes that it missed. It also reports when this machine may be missing \
-            changes, as when it is cut off, and when that ends. With --json, those are `refreshed` \
-            events.
+            changes, for example because it is offline, and when that ends. With --json, those are \
+            `refreshed` events.
 
             EXAMPLES
               byline watch

@@ -9,7 +9,7 @@ struct WhoCommand: AsyncParsableCommand {
             Each person has one row. `active` means that the person has worked on their machine in \
             the last two minutes, and `idle` shows for how long they have not. `away` shows their \
             note; see `byline away`. `online` means that their activity is unknown. While your own \
-            machine is cut off, colleagues are `unreachable` instead of `offline`, because they \
+            machine is offline, colleagues are `unreachable` instead of `offline`, because they \
             may still be working.
 
             ARTICLES lists what each person holds, and what they are only reading. --desk lists \

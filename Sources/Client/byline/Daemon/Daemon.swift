@@ -8,7 +8,7 @@ struct HomeOption: ParsableArguments {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "The daemon's home: the directory with its state and socket. "
+            "The data directory, which has the daemon's state and socket. "
                 + "Default: $BYLINE_HOME, otherwise your own state directory.",
             valueName: "dir"))
     var home: String?

@@ -18,7 +18,7 @@ struct SettingsCommand: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The directory of the daemon's state. Default: $BYLINE_HOME, or else the "
+            "The daemon's data directory. Default: $BYLINE_HOME, or else the "
                 + "per-user state directory.",
             valueName: "dir"))
     var home: String?

@@ -10,11 +10,11 @@ internal import SystemPackage
 struct CompareCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "compare",
-        abstract: "Compare a file with another text in LibreOffice.",
+        abstract: "Compare a file with another version in LibreOffice.",
         discussion: """
-            Opens Compare Document on a copy, in Writer or Calc. For a text of a conflict, you \
-            hold the article until you close that window, and its button Use this text replaces \
-            the article. Nothing else changes a file.
+            Opens a copy of the file in Writer or Calc, and runs Compare Document on it. If the \
+            other version belongs to a conflict, you hold the article until you close that window. \
+            The article changes only when you press "Use this text" in that window.
 
             EXAMPLES
               byline compare budget.odt

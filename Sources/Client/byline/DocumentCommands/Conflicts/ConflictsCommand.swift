@@ -7,11 +7,11 @@ internal import EditorActions
 struct ConflictsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "conflicts",
-        abstract: "List the articles that have competing texts.",
+        abstract: "List the articles that have conflicting versions.",
         discussion: """
-            Shows who wrote each text, when, and where it is. Each text is resolved by itself: \
-            with `byline merge` or `byline compare`, by deleting its conflict file, or with \
-            --resolved.
+            Shows who wrote each version, when, and where it is. You resolve one version at a \
+            time. To combine it with the article, use `byline merge` or `byline compare`. If you \
+            do not need it, delete its conflict file, or use --resolved.
 
             EXAMPLES
               byline conflicts
@@ -21,7 +21,8 @@ struct ConflictsCommand: AsyncParsableCommand {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "End the next text of this file's conflict. No file changes.", valueName: "file"),
+            "Mark the next conflicting version as resolved, without changing the file.",
+            valueName: "file"),
         completion: .file())
     var resolved: String?
 
@@ -89,7 +90,7 @@ struct RivalOption: ParsableArguments {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "The conflict's text, by its version's id or its conflict file. Default: the next one.",
+            "The conflicting version: its id, or its conflict file. Default: the next one.",
             valueName: "text"))
     var text: String?
 }

@@ -6,10 +6,10 @@ internal import FileFacts
 struct DiffCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "diff",
-        abstract: "Show by word how a file differs from another text.",
+        abstract: "Show which words differ between a file and another version.",
         discussion: """
             Reads text files, ODT and DOCX, and changes none of them. Words that are only in the \
-            file appear as {+added+}, and those only in the other text as [-removed-].
+            file appear as {+added+}, and those only in the other version as [-removed-].
 
             EXAMPLES
               byline diff budget.odt

@@ -6,19 +6,20 @@ internal import EditorActions
 struct MergeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "merge",
-        abstract: "Combine the two texts of a conflict, if their edits do not overlap.",
+        abstract: "Combine the two versions of a conflict, if their edits do not overlap.",
         discussion: """
-            Works for plain text and ODT, if Byline has the text that both were made from. Shows \
-            the merged text around each change, and asks. Read it: Byline cannot check its sense. \
-            Then replaces the article, removes the conflict file, and keeps both earlier texts as \
-            versions. Without --yes, --json only reports.
+            Works for plain text and ODT, if Byline has the version that both were made from. The \
+            command shows the merged text around each change, and asks you to confirm. Read the \
+            text, because Byline cannot check that it makes sense. The command then replaces the \
+            article, removes the conflict file, and keeps both earlier versions. With --json, it \
+            changes nothing unless you also pass --yes.
 
             EXAMPLES
               byline merge budget.odt
               byline merge budget.odt --yes --json
 
             EXIT STATUS
-              1  the texts cannot be merged, or you have not accepted; nothing has changed
+              1  the versions cannot be merged, or you declined; nothing has changed
               3  someone else holds the article
             """)
 

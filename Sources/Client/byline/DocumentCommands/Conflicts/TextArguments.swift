@@ -9,7 +9,7 @@ struct TextArguments: ParsableArguments {
     @Argument(
         help: ArgumentHelp(
             "A kept version's id, or another file. "
-                + "Default: the next text of the conflict, or else the last version that differs."),
+                + "Default: the next conflicting version, or else the last one that differs."),
         completion: .file())
     var other: String?
 

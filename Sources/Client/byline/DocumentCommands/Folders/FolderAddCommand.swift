@@ -15,14 +15,15 @@ struct FolderAddCommand: AsyncParsableCommand {
             is missing. All machines must use the same name, so the command offers the names that \
             colleagues use.
 
-            Without --copy or --share, Byline goes by the sync tool or the file system, and asks \
-            if it cannot tell.
+            Without --copy or --share, Byline looks at the sync tool and the file system to see \
+            whether this is a synced folder or a network share. If it cannot tell, it asks you.
 
-            With --copy, Byline puts marker files beside the documents that colleagues hold, so \
-            that your editor program warns you. The sync tool must ignore these files. Byline \
-            checks the ignore rules of Syncthing, Nextcloud and git, and offers to add missing \
-            rules. For any other tool, such as rsync, the command lists what the tool must \
-            exclude, and no marker files are written until you confirm that it does.
+            In a synced folder (--copy), Byline puts lock files beside the documents that \
+            colleagues hold, so that your text editor or office program warns you. The sync tool \
+            must ignore these files. Byline checks the ignore rules of Syncthing, Nextcloud and \
+            git, and offers to add missing rules. For any other tool, such as rsync, the command \
+            lists what the tool must exclude, and no lock files are written until you confirm that \
+            it does.
 
             EXAMPLES
               byline folder add ~/Articles --copy
@@ -52,12 +53,12 @@ struct FolderAddCommand: AsyncParsableCommand {
     @Flag(name: .long, help: "Add the sync tool's ignore rules without asking.")
     var writeIgnores = false
 
-    @Flag(name: .long, help: "Give up the folder's old place, or a parent chosen by mistake.")
+    @Flag(name: .long, help: "Replace the folder's old location, or a parent added by mistake.")
     var replace = false
 
     @Flag(
         name: .long, inversion: .prefixedNo,
-        help: "Confirm that an unrecognized sync tool, such as rsync, excludes marker files.")
+        help: "Confirm that an unrecognized sync tool, such as rsync, excludes lock files.")
     var markersExcluded: Bool?
 
     @Flag(

@@ -4,7 +4,7 @@ internal import BylineClient
 struct FolderDeclineCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "decline",
-        abstract: "Say that you do not use a folder of your colleagues.",
+        abstract: "Tell Byline that you do not use one of your colleagues' folders.",
         discussion: """
             Until you have added or declined each of their folders, your status is not green.
 

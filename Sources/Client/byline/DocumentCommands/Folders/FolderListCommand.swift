@@ -9,8 +9,8 @@ struct FolderListCommand: AsyncParsableCommand {
         commandName: "list",
         abstract: "Show your folders, their warnings and latest alerts.",
         discussion: """
-            Also lists the documents on a share that are open outside Byline: they have a marker \
-            file from another user or machine, but nobody has claimed them.
+            Also lists the documents on a network share that are open outside Byline: they have a \
+            lock file from another user or machine, but nobody has claimed them.
 
             EXAMPLES
               byline folder list

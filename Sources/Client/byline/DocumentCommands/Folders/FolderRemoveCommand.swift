@@ -6,7 +6,7 @@ struct FolderRemoveCommand: AsyncParsableCommand {
         commandName: "remove",
         abstract: "Stop watching a folder.",
         discussion: """
-            Releases the folder's open documents, and removes the marker files that Byline put \
+            Releases the folder's open documents, and removes the lock files that Byline put \
             there. The documents, the file .byline and your kept versions are not deleted.
 
             EXAMPLES

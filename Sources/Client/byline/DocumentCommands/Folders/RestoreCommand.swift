@@ -11,7 +11,7 @@ struct RestoreCommand: ParsableCommand {
 
             The copy goes into your home directory instead if the document's directory is gone or \
             unavailable. It also goes there if your sync tool may ignore the document, so that a \
-            private text does not reach your colleagues under the new name.
+            private document does not reach your colleagues under the new name.
 
             EXAMPLES
               byline restore budget.odt 1a2b3c4d

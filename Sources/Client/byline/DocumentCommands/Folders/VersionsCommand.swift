@@ -10,12 +10,13 @@ struct VersionsCommand: AsyncParsableCommand {
         abstract: "List the kept copies of a file on this machine.",
         discussion: """
             The folder watcher keeps a private copy of each version that you opened or saved, and \
-            of each text that a save on this machine has replaced. `byline restore` writes a copy \
-            beside the document. This also works for a file that has been deleted, and while its \
-            server is away. On SMB, only the versions that can be read safely are kept.
+            of each version that a save on this machine has replaced. `byline restore` writes a \
+            copy beside the document. This also works for a file that has been deleted, and while \
+            its file server is unavailable. On SMB, only the versions that can be read safely are \
+            kept.
 
-            --delete also deletes the same texts under other names, and cannot be undone. It never \
-            changes the file, or a colleague's versions.
+            --delete also deletes identical versions that are kept under other names, and cannot \
+            be undone. It never changes the file, or a colleague's versions.
 
             EXAMPLES
               byline versions budget.odt

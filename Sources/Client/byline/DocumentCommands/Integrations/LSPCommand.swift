@@ -8,8 +8,8 @@ struct LSPCommand: AsyncParsableCommand {
         commandName: "lsp",
         abstract: "Run the language server for a code editor.",
         discussion: """
-            Your editor starts this command, and talks to it on standard input and output. In a \
-            Byline folder, your first change to a file claims it, and closing it releases it. A \
+            Your code editor starts this command, and talks to it on standard input and output. In \
+            a Byline folder, your first change to a file claims it, and closing it releases it. A \
             diagnostic on the first line shows colleagues' locks, and code actions ask for the \
             file, wait for it or take it over. The manual's page editor/CodeEditors.md has the \
             configuration for Neovim, Emacs, Helix and Vim.

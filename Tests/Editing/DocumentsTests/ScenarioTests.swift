@@ -164,6 +164,15 @@ import Testing
         #expect(play(storage, [.vim, .vim], ada(.open), grace(.open), ada(.close)).holder == nil)
     }
 
+    @Test(arguments: [false, true])
+    func `closing a document ends a lock from a colleague, unless it is reserved`(isReserved: Bool)
+    {
+        let result = play(
+            .syncthing, [.vim, .vim], grace(.open, .give, .close), isReserved ? ada(.reserve) : [],
+            ada(.open, .type, .save, .close))
+        #expect(result.holder == (isReserved ? 0 : nil))
+    }
+
     @Test func `a reader takes the free lock by starting to type`() {
         #expect(
             play(.nfs, [.vim, .vim], ada(.open), grace(.open), ada(.close), grace(.type)).holder

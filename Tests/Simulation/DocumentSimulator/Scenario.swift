@@ -29,7 +29,7 @@ package struct Scenario: Hashable, Sendable {
         /// Saves another document over the free article.
         case saveAs
         case sed, move, template
-        case take, release, undo, ask, wait, give
+        case take, release, undo, ask, wait, give, reserve
         case agentClaims, agentWrites, agentReleases
         /// The agent reads the file and joins the line, and its call ends before the lock comes.
         case agentWaits
@@ -94,6 +94,7 @@ package struct Scenario: Hashable, Sendable {
 
     private static let undrawnActs: [Act] = [
         .upgradeDaemon, .reloadWindow, .peek, .backUp, .revert, .merge, .cut, .steal, .undoTyping,
+        .reserve,
     ]
 
     /// The scenario of a seed. Each seed leaves out some acts, so that the others meet more often.

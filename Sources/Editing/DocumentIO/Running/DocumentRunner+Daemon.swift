@@ -29,6 +29,7 @@ extension DocumentRunner {
                 $0.title = lock.title
                 $0.note = lock.note
                 $0.agent = lock.holder.agent
+                $0.reserve = lock.isReserved
             }
             guard let answer = try? await client.perform(.claim, new, request),
                 answer.outcome != .refused

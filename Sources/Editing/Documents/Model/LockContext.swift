@@ -34,6 +34,7 @@ extension Lock {
 
     /// Whether the claim outlasts its sessions.
     var isLasting: Bool { lasting == true }
+    package var isReserved: Bool { reserved == true }
 
     /// Whether the folder watcher made the claim, after it found a program's marker.
     var isInferred: Bool { field("hashes") != nil }

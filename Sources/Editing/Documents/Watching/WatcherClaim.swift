@@ -75,7 +75,9 @@ extension WatcherRole {
             }
             if watchedLock.endsWithDocument {
                 guard file.lookUp() == .done else { return .waiting }
-                if let current = file.history.records?.lock { releases = current.isLasting }
+                if let current = file.history.records?.lock {
+                    releases = current.isLasting && !current.isReserved
+                }
             }
         }
         watchedLock.endSession()

@@ -53,6 +53,18 @@ import Testing
         #expect(desk.alerts.isEmpty)
     }
 
+    @Test(arguments: [false, true])
+    func `a renamed file is reserved only if it was reserved before`(reserves: Bool) async throws {
+        let desk = try await TestDesk(office.ada, .copy)
+        _ = try await office.ada.client.perform(.claim, story, LockRequest(reserve: reserves))
+        await office.watch(desk)
+        try desk.sh("mv story.md lead.md")
+        await office.watch(desk)
+        let locks = try await office.grace.client.locks()
+        #expect(locks.map(\.article) == ["Articles/lead.md"])
+        #expect(locks.map(\.reserved) == [reserves ? true : nil])
+    }
+
     @Test func `polling does not take a new file for the one that was deleted`() async throws {
         let desk = try await TestDesk(office.ada, .copy, polls: true)
         try await office.ada.claim(story)

@@ -20,6 +20,7 @@ extension Machine {
         case .take, .undo, .release: command(act)
         case .ask, .wait: joinLine(isAsking: act == .ask)
         case .give: give()
+        case .reserve: reserve()
         case .word: office.isOpenInWord = !storage.isCopy && !office.isOpenInWord
         case .close, .kill:
             program?.close(isKilled: act == .kill)
@@ -65,6 +66,13 @@ extension Machine {
         hasTaken = true
         program?.isViewer = false
         send(.take(article, details, offline: false, .confirmed))
+    }
+
+    private func reserve() {
+        guard let article = try? ArticleID(Directory.article) else { return }
+        var details = ClaimDetails()
+        details.reserves = true
+        send(.claim(article, details, offline: false))
     }
 
     private func joinLine(isAsking: Bool) {

@@ -11,10 +11,11 @@ struct GiveCommand: AsyncParsableCommand {
             """,
         discussion: """
             The article goes directly to MEMBER: nobody can claim it in between, not even the \
-            first colleague in the queue. MEMBER is an editor's name, one word of it, or a device \
-            name; see `byline members`. If the colleague has linked several machines, the article \
-            goes to the connected one that was used last. The exit status is 3 if the member is \
-            not connected or you don't hold the article, and 1 if there is no such member.
+            first colleague in the queue. For MEMBER, give the name of the colleague or of a \
+            machine, as `byline members` lists them. The colleague's first or last name is enough. \
+            If the colleague has linked several machines, the article goes to the connected one \
+            that was used last. The exit status is 3 if the member is not connected or you don't \
+            hold the article, and 1 if there is no such member.
 
             If the article has unsaved changes, your programs first get 5 s to save them.
 

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Byline's local API
-  version: 0.22.0
+  version: 0.23.0
   description: |
     `bylined` serves this API on its Unix socket for its user's programs, and on loopback TCP for its user's
     browsers (see `byline board`). Bodies are JSON. Article ids are percent-encoded in paths, with "/" as %2F,
@@ -21,7 +21,7 @@ servers:
     description: |
       byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. For the default home,
       $XDG_RUNTIME_DIR/byline/byline.sock is a link to it. The `Server` response header contains the daemon's
-      version, as in `bylined/0.22.0`. Beyond 512 open connections, a further one waits for at most a second, and
+      version, as in `bylined/0.23.0`. Beyond 512 open connections, a further one waits for at most a second, and
       then gets status 503 with the error `limit`.
   - url: http://127.0.0.1:7948
     description: |
@@ -139,7 +139,7 @@ paths:
         '200': { description: The origins, content: { application/json: { schema: { $ref: '#/components/schemas/AllowedOrigins' } } } }
     post:
       tags: [The daemon and the board]
-      summary: Allows an origin or removes it, at once and across restarts. It does not affect seats.
+      summary: Allows an origin or removes it, at once and across restarts. It does not affect guest accounts.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [origin, allowed], properties: { origin: { type: string, description: 'As a browser writes it, such as https://cms.example' }, allowed: { type: boolean } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -251,7 +251,7 @@ paths:
     post:
       tags: [Locks]
       summary: Claims a free or orphaned article. If this member already holds it, the lock stays and is also added to the given session.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { lease: { $ref: '#/components/schemas/LockRequest/properties/lease' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, not: { required: [reserve], properties: { reserve: { const: true } }, anyOf: [{ required: [session], properties: { session: { type: string } } }, { required: [agent], properties: { agent: { type: string, minLength: 1 } } }] }, properties: { reserve: { $ref: '#/components/schemas/LockRequest/properties/reserve' }, lease: { $ref: '#/components/schemas/LockRequest/properties/lease' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`' }
@@ -280,7 +280,7 @@ paths:
 
         Two editors who go on from one revision make a fork, unless the first change was reverted. A save starts
         from the `revision` of its claim or check, or else from the last known one.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, base: { $ref: '#/components/schemas/LockRequest/properties/base' }, claim: { $ref: '#/components/schemas/LockRequest/properties/claim' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, sequence: { $ref: '#/components/schemas/LockRequest/properties/sequence' }, changes: { type: [string, 'null'], enum: [saved, unsaved, possiblyUnsaved, null], description: 'The state after the save; default is `saved`' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, base: { $ref: '#/components/schemas/LockRequest/properties/base' }, claim: { $ref: '#/components/schemas/LockRequest/properties/claim' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, sequence: { $ref: '#/components/schemas/LockRequest/properties/sequence' }, changes: { type: [string, 'null'], enum: [saved, unsaved, possiblyUnsaved, null], description: 'The state after the save; default is `saved`' }, cannotSave: { $ref: '#/components/schemas/LockRequest/properties/cannotSave' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`saved`' }
@@ -334,7 +334,7 @@ paths:
   /v1/folders/declined:
     post:
       tags: [Folders]
-      summary: Records whether this editor does without a folder of her colleagues.
+      summary: Records whether this editor has declined one of the colleagues' folders.
       description: The last 256 declined names are kept.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [name, declined], properties: { name: { type: string, minLength: 1, maxLength: 64, pattern: '^[^\x00-\x1F\x7F-\x9F]+$', description: 'At most 64 bytes' }, declined: { type: boolean } } } } } }
       responses:
@@ -415,7 +415,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       tags: [Documents and this machine]
-      summary: Writes a kept version beside the document, like `byline restore`. The document is not changed.
+      summary: Writes a kept version into a new file, like `byline restore`. The document is not changed.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [revision], properties: { revision: { $ref: '#/components/schemas/RevisionPrefix' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -434,7 +434,7 @@ paths:
         '409': { $ref: '#/components/responses/Failed' }
     post:
       tags: [Documents and this machine]
-      summary: Merges the two texts, if the document still has the `revision` of the proposal.
+      summary: Merges the two versions, if the document still has the `revision` of the proposal.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [revision, text], properties: { revision: { $ref: '#/components/schemas/RevisionPrefix' }, text: { type: string, minLength: 1, description: 'The `text` of the proposal' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -445,7 +445,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       tags: [Documents and this machine]
-      summary: Opens the two texts of a conflict for comparison, like `byline compare`.
+      summary: Opens the two versions of a conflict for comparison, like `byline compare`.
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -477,7 +477,7 @@ paths:
       summary: Searches this machine for directories that may be the newsroom's folders.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: The suggestions, content: { application/json: { schema: { type: object, required: [wanted, candidates, lacksExtension], properties: { wanted: { type: array, items: { type: string }, description: 'The names of the colleagues'' folders that this editor has neither added nor declined, and of her own that are gone' }, candidates: { type: array, description: The best one first, maxItems: 5, items: { $ref: '#/components/schemas/DirectoryReport' } }, lacksExtension: { type: boolean, description: Whether LibreOffice is installed without Byline's extension } } } } } }
+        '200': { description: The suggestions, content: { application/json: { schema: { type: object, required: [wanted, candidates, lacksExtension], properties: { wanted: { type: array, items: { type: string }, description: 'The names of the colleagues'' folders that this editor has neither added nor declined, and of the editor''s own folders that are missing' }, candidates: { type: array, description: The best one first, maxItems: 5, items: { $ref: '#/components/schemas/DirectoryReport' } }, lacksExtension: { type: boolean, description: Whether LibreOffice is installed without Byline's extension } } } } } }
         '409': { $ref: '#/components/responses/Failed' }
   /v1/machine/browse:
     post:
@@ -575,7 +575,7 @@ paths:
       tags: [Waiting and hand-over]
       summary: Takes an article over from its holder, who is notified.
       description: If the lock has unsaved changes, the request waits up to 5 s for the holder's programs to save. The result is in the `handover` field of the returned lock.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { now: { $ref: '#/components/schemas/LockRequest/properties/now' }, untilPageCloses: { $ref: '#/components/schemas/LockRequest/properties/untilPageCloses' }, undo: { $ref: '#/components/schemas/LockRequest/properties/undo' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, reason: { $ref: '#/components/schemas/LockRequest/properties/reason' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' }, from: { $ref: '#/components/schemas/LockRequest/properties/from' }, force: { $ref: '#/components/schemas/LockRequest/properties/force' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { now: { $ref: '#/components/schemas/LockRequest/properties/now' }, untilPageCloses: { $ref: '#/components/schemas/LockRequest/properties/untilPageCloses' }, undo: { $ref: '#/components/schemas/LockRequest/properties/undo' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, reason: { $ref: '#/components/schemas/LockRequest/properties/reason' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' }, from: { $ref: '#/components/schemas/LockRequest/properties/from' }, force: { $ref: '#/components/schemas/LockRequest/properties/force' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, lease: { $ref: '#/components/schemas/LockRequest/properties/lease' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`' }
@@ -586,7 +586,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       tags: [Waiting and hand-over]
-      summary: Claims the article if possible, and otherwise joins the line for it. A member that is already in line keeps its place.
+      summary: Claims the article if possible, and otherwise joins its queue. A member that is already in the queue keeps its place.
       description: |
         The next member in line gets the article without another request. The line is ordered by request time.
         The wait ends when the given session ends.
@@ -596,7 +596,7 @@ paths:
         has no `more`. The stream counts as a connection of the given session, and opens that session if
         necessary. A client that loses the stream keeps its place if it repeats the request with the same
         session within ten seconds. DELETE /v1/sessions/{session} leaves the line immediately.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, seconds: { $ref: '#/components/schemas/LockRequest/properties/seconds' }, lasting: { $ref: '#/components/schemas/LockRequest/properties/lasting' }, untilPageCloses: { $ref: '#/components/schemas/LockRequest/properties/untilPageCloses' }, question: { $ref: '#/components/schemas/LockRequest/properties/question' }, acksOnly: { $ref: '#/components/schemas/LockRequest/properties/acksOnly' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, seconds: { $ref: '#/components/schemas/LockRequest/properties/seconds' }, lasting: { $ref: '#/components/schemas/LockRequest/properties/lasting' }, untilPageCloses: { $ref: '#/components/schemas/LockRequest/properties/untilPageCloses' }, question: { $ref: '#/components/schemas/LockRequest/properties/question' }, acksOnly: { $ref: '#/components/schemas/LockRequest/properties/acksOnly' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, lease: { $ref: '#/components/schemas/LockRequest/properties/lease' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`; or a stream' }
@@ -608,7 +608,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       tags: [Waiting and hand-over]
-      summary: Leaves the line for an article.
+      summary: Leaves an article's queue.
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -632,7 +632,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       tags: [Waiting and hand-over]
-      summary: Asks the holder for the article, and joins the line for it.
+      summary: Asks the holder for the article, and joins its queue.
       description: |
         The holder receives an `asked` event. This member receives the reply as an `answered` or `given`
         event. If the holder has been inactive both since the request and for the last two minutes, the
@@ -677,7 +677,7 @@ paths:
   /v1/history:
     get:
       tags: [Locks]
-      summary: Lists who held which article, when, and how each tenure ended, according to this daemon's journal. The newest tenure is last.
+      summary: Lists who held which article, when, and how each lock ended, according to this daemon's journal. The newest entry is last.
       parameters:
         - { name: article, in: query, schema: { $ref: '#/components/schemas/ArticleID' }, description: Only this article }
         - { name: editor, in: query, schema: { type: string, minLength: 1 }, description: 'Only this editor: a name, a member key, or at least the first 8 digits of a key' }
@@ -810,19 +810,21 @@ paths:
       tags: [Events and actions]
       summary: Lists the notices that this editor has not seen, oldest first.
       description: |
-        They report lost locks (`lost`), answers (`answered`), two saves from one revision (`revisionForked`), a colleague's work on an article that this editor keeps (`overlapped`), changes to this member's role or membership (`promoted`, `removed`, `rekeyed`) and, for admins, keys that two machines use (`cloned`) and uses of the recovery code. Notices survive restarts.
+        They report lost locks (`lost`), answers (`answered`), two saves from one revision (`revisionForked`), a colleague's work on an article that this editor keeps (`overlapped`), changes to this member's role or membership (`promoted`, `removed`, `rekeyed`) and, for admins, keys that two machines use (`cloned`) and uses of the recovery code. Those notices survive restarts.
+
+        Two more kinds end with their lock, or at a restart. `given` reports an article that a colleague handed over unasked and without a note, and also ends when a program opens or saves the article. `missed` reports a person's request that this daemon answered with `busy`, and also ends when that person asks again.
 
         For a fork, each of its two editors gets one `revisionForked`, and a machine keeps up to 1,024 of them. A claim carries only its last save, so the notice may be missed if a third editor continued one of the texts before the machines met, if one editor's save replaced the other's and was then continued, or if over 30 saves followed. It may be false after an undo that this machine never learned of. For a folder's file, only two saves with the same base are reported.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: 'Events of the types `removed`, `rekeyed`, `promoted`, `lost`, `answered`, `cloned`, `overlapped` and `revisionForked`', content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Event' } } } } }
+        '200': { description: 'Events of the types `removed`, `rekeyed`, `promoted`, `lost`, `answered`, `given`, `missed`, `cloned`, `overlapped` and `revisionForked`', content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Event' } } } } }
   /v1/notices/seen:
     post:
       tags: [Events and actions]
       summary: Marks notices as seen, so that they are not shown again. Send it only for notices that the editor has actually seen.
       description: |
         Until then, new streams repeat them. An allowed origin may not send this, so that it cannot hide a loss
-        from the editor. Its page remembers the `notice` ids that it has shown, and she dismisses them on her board.
+        from the editor. Its page remembers the `notice` ids that it has shown, and the editor dismisses them on the board.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [notices], properties: { notices: { type: array, items: { type: string, pattern: '^[0-9]{1,16}-[0-9a-f]{64}$' } }, alertsThrough: { type: [integer, 'null'], format: int64, description: 'Also marks the alerts about files as seen, up to this `lastAlert` of `GET /v1/folders`' }, alerts: { type: [array, 'null'], items: { type: integer, format: int64 }, description: 'Also marks the alerts with these `alert` numbers as seen, and no others' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -865,7 +867,7 @@ paths:
   /v1/door:
     post:
       tags: [Members and invites]
-      summary: Lets one editor on this network join by six digits, for five minutes or until the caller disconnects. It closes any earlier door. Admins only.
+      summary: Lets one editor on this network join by six digits, for five minutes or until the caller disconnects. It ends any earlier pairing. Admins only.
       requestBody: { required: true, content: { application/json: { schema: { type: object } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -875,7 +877,7 @@ paths:
   /v1/door/digits:
     post:
       tags: [Members and invites]
-      summary: Compares the six digits on the newcomer's screen. Wrong digits end her try.
+      summary: Compares the six digits on the newcomer's screen. Wrong digits end that attempt to join.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [digits], properties: { digits: { type: string, pattern: '^[0-9]{3} ?[0-9]{3}$' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -885,7 +887,7 @@ paths:
   /v1/seats:
     get:
       tags: [Seats]
-      summary: Returns the state of the gateway for guests, and this machine's seats.
+      summary: Returns the state of the gateway for guests, and the guest accounts that this machine hosts.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/SeatList' }
@@ -893,7 +895,7 @@ paths:
   /v1/seats/add:
     post:
       tags: [Seats]
-      summary: Adds a guest to the newsroom as a seat of this machine, and returns her sign-in link.
+      summary: Creates a guest account on this machine, and returns its sign-in link.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [name], properties: { name: { type: string, description: 'The guest''s name: 1 to 128 bytes of UTF-8, without control characters' }, code: { type: [string, 'null'], description: 'An invite code. An admin needs none' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -906,7 +908,7 @@ paths:
   /v1/seats/link:
     post:
       tags: [Seats]
-      summary: Ends a seat's links, tokens and streams, and returns a new sign-in link.
+      summary: Ends a guest's links, tokens and streams, and returns a new sign-in link.
       requestBody: { $ref: '#/components/requestBodies/SeatName' }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -917,7 +919,7 @@ paths:
   /v1/seats/remove:
     post:
       tags: [Seats]
-      summary: Removes a seat from the newsroom, and deletes its home. It needs no confirmation.
+      summary: Removes a guest account from the newsroom, and deletes its data directory. It needs no confirmation.
       requestBody: { $ref: '#/components/requestBodies/SeatName' }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -928,7 +930,7 @@ paths:
   /v1/seats/alerts:
     post:
       tags: [Seats]
-      summary: Gives a guest a message about a file, which is kept until she has seen it. Unix socket only.
+      summary: Gives a guest a message about a file, which is kept until the guest has seen it. Unix socket only.
       description: It replaces an earlier alert with the same text. A guest has at most 50.
       security: []
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [member, alert], properties: { member: { type: string, description: The id of the seat }, alert: { $ref: '#/components/schemas/FileAlert' } } } } } }
@@ -964,7 +966,7 @@ paths:
   /v1/seats/disable:
     post:
       tags: [Seats]
-      summary: Stops the gateway. The seats and their tokens stay. Unix socket only.
+      summary: Stops the gateway. The guest accounts and their tokens stay. Unix socket only.
       security: []
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -1031,7 +1033,7 @@ paths:
         - `base`: the revision that the new text was made from, if that is known.
         - `replaced`: after a save from a stale window, the revision that it has overwritten.
 
-        `byline-folder/replaced` says that the sender's editor has saved a free article over a colleague's text, without its changes. A watcher that had kept that text as its editor's save warns her, once. It is repeated for 30 days. Its payload has:
+        `byline-folder/replaced` says that the sender's editor has saved a free article over a colleague's text, without its changes. A watcher that had kept that text as its editor's save warns that editor, once. It is repeated for 30 days. Its payload has:
 
         - `article`: the article's id.
         - `revision`: the replaced text's revision.
@@ -1063,13 +1065,13 @@ components:
         security: []
         requestBody: { required: true, content: { application/json: { schema: { type: object, required: [code], properties: { code: { type: string } } } } } }
         responses:
-          '200': { description: Her name, content: { application/json: { schema: { type: object, required: [name], properties: { name: { type: string } } } } } }
+          '200': { description: The guest's name, content: { application/json: { schema: { type: object, required: [name], properties: { name: { type: string } } } } } }
           '401': { $ref: '#/components/responses/Error', description: 'The link was used, or has expired (`unauthorized`).' }
           '429': { $ref: '#/components/responses/Error', description: 'This address has sent too many wrong codes (`limit`).' }
     SeatSignOut:
       summary: /v1/seat/sign-out, at a gateway
       post:
-        summary: Ends the request's token and those of the CMS pages that it has signed in, and closes the seat's streams. Its other tokens stay valid.
+        summary: Ends the request's token and those of the CMS pages that it has signed in, and closes the guest's streams. Its other tokens stay valid.
         security: [{ token: [] }]
         requestBody: { $ref: '#/components/requestBodies/Nothing' }
         responses:
@@ -1085,7 +1087,7 @@ components:
     SeatLinks:
       summary: /v1/seat/links, at a gateway
       post:
-        summary: Returns a further sign-in link to the guest's own seat.
+        summary: Returns a further sign-in link to the guest's own account.
         security: [{ token: [] }]
         requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { origin: { type: [string, 'null'], description: The origin of the CMS that will get the link } } } } } }
         responses:
@@ -1168,6 +1170,7 @@ components:
       required: [networks, used]
       properties:
         used: { type: boolean, description: 'False if known networks have no effect: under the policy quorum, or with the setting alone = false' }
+        colleagueNearby: { type: boolean, description: 'Whether a colleague is heard on this machine''s LAN. The user''s own machines do not count' }
         networks:
           type: array
           description: The current networks first
@@ -1291,8 +1294,8 @@ components:
         state: { type: string, examples: [own, waiting, offered], description: 'own: both machines have declared it; waiting: only this machine has; offered: only the other machine has' }
     Kind: { type: string, examples: [person, agent], description: 'agent: an autonomous program' }
     EditorText: { type: string, description: 'The message for an editor, as whole sentences without a command. If it is absent, show the ordinary message' }
-    AskOutlook: { type: string, examples: [kept, keptWhileUnsaved, passesIfIdle, passes], description: 'asked: what happens if the holder does not answer. The holder keeps the article, always or while it may be unsaved; or it passes to the asker, if the holder stays idle or is an agent' }
-    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, writer: { type: [string, 'null'], description: 'Who has overwritten the file: a member''s id, `here`, or `elsewhere` if that is unknown. Her next overwrite within two minutes updates this alert, and notifies nobody, unless the editor has read it' }, holdersWrite: { anyOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'With `writer`: when the holder''s text was last written to the file. An overwrite after another such write gets an alert of its own' }, endsWhenRead: { type: [boolean, 'null'], description: 'The warning ends when it is marked as seen, because no later event ends it' }, recurs: { type: [boolean, 'null'], description: 'A restarted watcher raises the alert again. It is not stored, and a repetition replaces it' }, describesHolder: { type: [boolean, 'null'], description: 'For `fileHeld`: while a colleague''s lock keeps the editor out, the daemon replaces the texts with what it knows about that colleague, and keeps them current' }, lostText: { type: [boolean, 'null'], description: 'A text was overwritten, displaced or deleted, so the desktop notification has the urgency critical' }, keptVersion: { type: [boolean, 'null'], description: 'The event''s `keptVersion`' }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence' }, translations: { type: [object, 'null'], additionalProperties: { type: string }, description: 'For a guest: `editorText` by language' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } }
+    AskOutlook: { type: string, examples: [kept, keptWhileUnsaved, passesIfIdle, passes], description: 'asked: what happens if the holder does not answer. The holder keeps the article, always or while it may be unsaved; or it passes to the asker, if the holder does not work on it or is an agent' }
+    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, writer: { type: [string, 'null'], description: 'Who has overwritten the file: a member''s id, `here`, or `elsewhere` if that is unknown. Another overwrite by the same person within two minutes updates this alert, and notifies nobody, unless the editor has read it' }, holdersWrite: { anyOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'With `writer`: when the holder''s text was last written to the file. An overwrite after another such write gets an alert of its own' }, endsWhenRead: { type: [boolean, 'null'], description: 'The warning ends when it is marked as seen, because no later event ends it' }, recurs: { type: [boolean, 'null'], description: 'A restarted watcher raises the alert again. It is not stored, and a repetition replaces it' }, describesHolder: { type: [boolean, 'null'], description: 'For `fileHeld`: while a colleague''s lock keeps the editor out, the daemon replaces the texts with what it knows about that colleague, and keeps them current' }, lostText: { type: [boolean, 'null'], description: 'A text was overwritten, displaced or deleted, so the desktop notification has the urgency critical' }, keptVersion: { type: [boolean, 'null'], description: 'The event''s `keptVersion`' }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence' }, translations: { type: [object, 'null'], additionalProperties: { type: string }, description: 'For a guest: `editorText` by language' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } }
     LanguageSetting: { type: object, required: [language, chosen], properties: { language: { type: string, description: 'The code of the language in use, such as de' }, chosen: { type: [string, 'null'], description: Null while the locale decides } } }
     FolderList:
       type: object
@@ -1300,12 +1303,12 @@ components:
       properties:
         folders: { type: array, items: { $ref: '#/components/schemas/FolderReport' } }
         alerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The last 20 events about files, oldest first' }
-        openAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'Those whose cause has not ended. For a guest: her own alerts, until she has seen them' }
+        openAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'Those whose cause has not ended. For a guest: the guest''s own alerts, until they are marked as seen' }
         unseenAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The open alerts that have not been marked as seen. One that only reports what happened then leaves `openAlerts` too. Up to 100 of the type `fileChanged` outlast later alerts and restarts' }
         lastAlert: { type: integer, format: int64, description: 'The number of the newest alert, for `POST /v1/notices/seen`' }
         declined: { type: array, items: { type: string }, description: 'The colleagues'' folders that this editor does not use; absent for a guest' }
         openedKinds: { type: array, items: { type: string }, description: 'The lower-case extensions that POST /v1/documents/{article}/open accepts; it may still refuse a file by its content. Absent for a guest' }
-        protection: { $ref: '#/components/schemas/Protection', description: 'Only for a guest: that of her host. She is protected if both this and `protection` in her seat''s DaemonSummary say so' }
+        protection: { $ref: '#/components/schemas/Protection', description: 'Only for a guest: that of the hosting machine. The guest is protected if both this and `protection` in the guest account''s DaemonSummary say so' }
     FolderReport:
       type: object
       required: [name, path, mode, fileCount, files, openOutside, warnings]
@@ -1390,7 +1393,7 @@ components:
             type: object
             required: [own]
             properties:
-              author: { type: string, description: The author as a message names her }
+              author: { type: string, description: The author's name as messages show it }
               editor: { type: string, description: The editor's name alone }
               own: { type: boolean, description: Whether this editor wrote it }
               at: { $ref: '#/components/schemas/Time' }
@@ -1413,8 +1416,8 @@ components:
       required: [by, since, at]
       properties:
         by: { $ref: '#/components/schemas/Holder' }
-        since: { $ref: '#/components/schemas/Time', description: When she claimed the article }
-        at: { $ref: '#/components/schemas/Time', description: When she reported the save }
+        since: { $ref: '#/components/schemas/Time', description: When the editor claimed the article }
+        at: { $ref: '#/components/schemas/Time', description: When the editor reported the save }
     Holder:
       type: object
       required: [member, editor, device, self, kind, agent]
@@ -1448,6 +1451,7 @@ components:
         changes: { $ref: '#/components/schemas/ChangeStatus', description: 'If absent, the state is unknown. Do not treat that as saved' }
         handover: { $ref: '#/components/schemas/HandoverReport', description: 'How the previous tenure ended; absent if there is nothing to report' }
         away: { $ref: '#/components/schemas/AwayNote', description: The holder's away note }
+        reserved: { type: boolean, description: 'True if the lock is reserved; otherwise absent. A reserved lock stays `held` while its holder is offline, for up to seven days. If it is a folder''s file or has unsaved changes, it becomes an orphan with unsaved changes instead' }
         lasting: { type: boolean, description: 'True if this member holds the lock until it is released manually; otherwise absent' }
         seenBy:
           description: How many of the online members are known to have received the claim
@@ -1480,27 +1484,28 @@ components:
         agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, take, wait, ask: the name of the agent that makes the request, at most 64 bytes; defaults to the session''s agent' }
         revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'claim, take, wait: the revision of the caller''s copy, which causes a warning if another revision was saved last; release, saved: the CMS''s name for the saved revision, passed on to the next holder; check: the revision on which the text to be saved is based; at most 128 bytes' }
         offline: { type: [boolean, 'null'], default: false, description: 'claim, take: allows claiming a colleague''s article while this machine is cut off, or is alone and does not know that the holder has left' }
-        above: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'claim, wait: a token that the claim must exceed, because the CMS has seen it; at most 2^24 above the daemon''s Lamport clock, which it advances by at most 2^24 a minute' }
+        above: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'claim, take, wait: a token that the claim must exceed, because the CMS has seen it; at most 2^24 above the daemon''s Lamport clock, which it advances by at most 2^24 a minute' }
         reason: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'take: the reason, shown to the current holder; at most 256 bytes' }
-        confirmed: { type: [boolean, 'null'], default: false, description: 'take: the user has confirmed the take-over although the holder may be active; claim in a session: a person has just requested the claim, which verifies the lock while the daemon is alone' }
+        confirmed: { type: [boolean, 'null'], default: false, description: 'take: the user has confirmed the take-over although the holder may be active; claim, wait, in a session: a person has just requested the claim, which verifies the lock while the daemon is alone' }
         from: { type: [string, 'null'], description: 'take: the holder for whom the user confirmed, as a name or a member key. If another member holds the article by now, the request is refused with needsConfirmation again' }
         force: { type: [boolean, 'null'], default: false, description: 'take: allows an agent to take the article from a person' }
         to: { $ref: '#/components/schemas/Name', description: 'give (required), answer (required if there are several requests): an editor name, a device name, a member key, or at least the first 8 digits of a key' }
         answer: { type: [string, 'null'], enum: [give, decline, later, null], description: 'answer (required)' }
         message: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'ask, answer: at most 256 bytes' }
-        seconds: { type: [number, 'null'], minimum: 0, maximum: 31622400, description: 'ask: how long the holder has to answer, 1 to 86400, default 120; values below 30 are raised to 30. answer with `later` (required): the time until the hand-over, 1 to 86400. wait: how long to wait, even across restarts and sleep; unlimited by default' }
+        seconds: { type: [number, 'null'], minimum: 0, maximum: 31622400, description: 'ask: how long the holder has to answer, 1 to 86400, default 120; values below 30 are raised to 30. answer with `later` (required): the time in which you expect to finish, 1 to 86400. wait: how long to wait, even across restarts and sleep; unlimited by default' }
+        reserve: { type: [boolean, 'null'], default: false, description: 'claim: whether the lock stays while this machine is off, and does not pass to the line or after an unanswered request. It also reserves a lock that this member holds already. It is a bad request with `agent` or `session`, in a batch, and for take, wait or ask' }
         lasting: { type: [boolean, 'null'], default: false, description: 'wait: whether the claim stays when the session ends' }
         question: { type: [string, 'null'], description: 'wait, in a stream: the `question` id of a request to the holder. The wait ends if the holder declines that request' }
         acksOnly: { type: [boolean, 'null'], default: false, description: 'wait, in a stream: waits only for the acknowledgements of an existing claim (policy quorum), and never joins the line' }
         token: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'check: the token to check. With `claim`, it must be that claim''s token' }
         claim: { $ref: '#/components/schemas/ClaimID', description: 'check: the claim to check (a lock''s `claim`); defaults to this member''s current claim. Two sides of a partition can assign the same token to different claims. saved: the claim that permitted the save' }
         base: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'saved: the revision on which the text is based; defaults to the revision that the holder last reported' }
-        context: { description: 'claim: any JSON of at most 1,024 bytes and 60 levels, which every member sees in the lock' }
-        resume: { $ref: '#/components/schemas/ClaimID', description: 'claim: the session''s earlier claim; refused with `superseded` if anyone, this member included, has begun another tenure since' }
+        context: { description: 'claim, take, wait: any JSON of at most 1,024 bytes and 60 levels, which every member sees in the lock' }
+        resume: { $ref: '#/components/schemas/ClaimID', description: 'claim, take, wait: the session''s earlier claim; refused with `superseded` if anyone, this member included, has begun another tenure since' }
         exclusive: { type: [boolean, 'null'], default: false, description: 'release: end only the claim or place in line of the exclusive `session`, even if that session has ended' }
-        lease: { type: [integer, 'null'], minimum: 1, maximum: 3600, description: 'claim in a session: the seconds after which the claim ends; until then it lasts even if the session has no connection. The session''s next claim replaces the lease, and a restart of the daemon removes it' }
+        lease: { type: [integer, 'null'], minimum: 1, maximum: 3600, description: 'claim, take, wait, in a session: the seconds after which the claim ends; until then it lasts even if the session has no connection. The session''s next claim replaces the lease, and a restart of the daemon removes it' }
         changes: { type: [string, 'null'], examples: [unsaved, possiblyUnsaved, unchanged, saved], description: 'changes, saved: the state of the program''s text' }
-        cannotSave: { type: [boolean, 'null'], default: false, description: 'changes: tells the daemon after a `yield` not to wait for this program to save' }
+        cannotSave: { type: [boolean, 'null'], default: false, description: 'changes, saved: tells the daemon after a `yield` not to wait for this program to save' }
         sequence: { type: [integer, 'null'], minimum: 0, maximum: 18446744073709551615, description: 'changes, saved: a number that increases with each report of a session; a state, or a revision that is already recorded, is ignored if its number is lower' }
         now: { type: [boolean, 'null'], default: false, description: 'take: takes over without letting the holder save first' }
         undo: { type: [boolean, 'null'], default: false, description: 'take: takes the article back without confirmation within 10 minutes of losing it; otherwise refused with `nothingToUndo`' }
@@ -1544,6 +1549,8 @@ components:
       properties:
         article: { type: string }
         sentences: { type: array, items: { type: string } }
+        summary: { type: array, items: { type: string }, description: 'The same explanation without tokens and other details of the protocol' }
+        summaryTime: { $ref: '#/components/schemas/TextTime', description: 'Like `textTime`, but for `summary`' }
         editorText: { $ref: '#/components/schemas/EditorText' }
         textTime: { $ref: '#/components/schemas/TextTime' }
         lock: { $ref: '#/components/schemas/Lock' }
@@ -1556,7 +1563,7 @@ components:
       properties:
         session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$' }
         agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: The name of the agent that uses the session; omit it if a person uses the session }
-        exclusive: { type: [boolean, 'null'], description: 'Whether the session shares its claims with no other program on this machine; if omitted, an existing session keeps its setting. It shares no place in line either: a person''s `wait` or `ask` replaces an agent''s, and her `take` ends its claim' }
+        exclusive: { type: [boolean, 'null'], description: 'Whether the session shares its claims with no other program on this machine; if omitted, an existing session keeps its setting. It shares no place in line either: a person''s `wait` or `ask` replaces an agent''s, and a person''s `take` ends the agent''s claim' }
     LockAnswer:
       type: object
       required: [outcome, text, lock]
@@ -1564,11 +1571,11 @@ components:
         outcome: { type: string, examples: [held, pending, waiting, asked, refused, released, given, answered, left, free, saved, reported] }
         article: { type: string, description: Only in a BatchAnswer }
         textTime: { $ref: '#/components/schemas/TextTime' }
-        text: { type: string, description: 'The result and, after a refusal, the available options' }
+        text: { type: string, description: 'The result, or the cause of a refusal' }
         editorText: { $ref: '#/components/schemas/EditorText' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s current lock' }
         place: { type: integer, minimum: 1, description: 'waiting: the place in line' }
-        next: { $ref: '#/components/schemas/Holder', description: 'released, given: the next holder; answered: the member who asked; refused: the member for whom the article is reserved' }
+        next: { $ref: '#/components/schemas/Holder', description: 'released, given: the next holder; answered: the member who asked; refused: the member who gets the article next' }
         refusal:
           type: string
           examples: [heldByOther, pendingOther, keptForOther, cutOff, needsConfirmation, agentMustForce, exclusive, notHeld, heldBySelf, notInLine, absent, notAsked, askedByMany, declined, expired, superseded, unsaved, nothingToUndo]
@@ -1630,7 +1637,7 @@ components:
         version: { type: string, description: 'The version of the member''s daemon, if this daemon has received it since starting' }
         tooOld: { type: boolean, description: 'Present and true if the member''s daemon is too old to work with this one' }
         host: { type: string, description: 'For a seat: the id of the member that hosts it' }
-        rank: { type: integer, description: 'For an admin: her place among the admins, from 1. She can remove only those with a higher number' }
+        rank: { type: integer, description: 'For an admin: the position among the admins, from 1. An admin can remove only those with a higher number' }
         lastHeard: { $ref: '#/components/schemas/Time', description: 'When this daemon last heard the member; absent if it never has, and for itself' }
     FormerMember:
       type: object
@@ -1727,6 +1734,7 @@ components:
         members: { type: integer }
         cutOff: { type: boolean, description: 'Whether claiming a colleague''s article requires `offline`. Under the policy quorum, this is true only while the daemon receives nothing from any member' }
         connectivity: { $ref: '#/components/schemas/Connectivity' }
+        caughtUp: { type: boolean, description: 'Whether this daemon''s view of the newsroom is up to date, as after the event `caughtUp`' }
         undoable: { type: array, items: { type: string }, description: 'The articles that this editor may take back, the latest loss first' }
         warningDetails: { type: array, items: { $ref: '#/components/schemas/DaemonWarning' }, description: The warnings with their codes }
         protection: { $ref: '#/components/schemas/Protection' }
@@ -1829,14 +1837,14 @@ components:
       properties:
         event:
           type: string
-          examples: [snapshot, claimed, released, offered, given, asked, answered, yield, blocked, fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported, fileReported, unprotected, protected, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, overlapped, inviteOverused, unverified, verified, removed, rekeyed, promoted, joined, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
+          examples: [snapshot, claimed, released, offered, given, asked, missed, answered, yield, blocked, fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported, fileReported, unprotected, protected, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, overlapped, inviteOverused, unverified, verified, removed, rekeyed, promoted, joined, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
           description: '`fileUnreported` if no program reports a document that the board has opened, and `fileReported` once one does or the editor claims it; `unprotected` when a folder has been unprotected for a minute, and `protected` when that ends'
         text: { type: string, description: 'A description of the event for this daemon''s editor' }
         editorText: { type: string, description: 'For an event that concerns this editor personally: whole sentences, as in a desktop notification. They name no command, and a machine only if its editor has several' }
         article: { type: string, description: 'The affected article; absent if the event concerns members, several articles or the stream''s client' }
         desk: { type: [string, 'null'], description: 'The desk of the claim that changed' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s current lock, unless it is free; pending: the claim' }
-        by: { oneOf: [{ $ref: '#/components/schemas/Holder' }, { type: 'null' }], description: 'lost: the new holder; given: the previous holder, or null if this member waited and nobody handed the article over; asked, answered: the sender; withdrawn: the claimant; cloned: the member whose key two machines use; forked: the member that signed conflicting entries; revisionForked: the member that saved the other revision; overlapped: the member that also worked on the article; removed, rekeyed, promoted: the admin who made the change, absent if the recovery code was used' }
+        by: { oneOf: [{ $ref: '#/components/schemas/Holder' }, { type: 'null' }], description: 'lost: the new holder; given: the previous holder, or null if this member waited and nobody handed the article over; asked, missed, answered: the sender; withdrawn: the claimant; cloned: the member whose key two machines use; forked: the member that signed conflicting entries; revisionForked: the member that saved the other revision; overlapped: the member that also worked on the article; removed, rekeyed, promoted: the admin who made the change, absent if the recovery code was used' }
         member: { $ref: '#/components/schemas/Holder', description: 'removed, rekeyed, promoted, joined, left, renamed: the affected member. Only admins receive `joined`' }
         to: { $ref: '#/components/schemas/Holder', description: 'offered: the recipient' }
         line: { type: array, items: { $ref: '#/components/schemas/Waiter' }, description: 'line: the waiting members, in order' }
@@ -1844,11 +1852,11 @@ components:
         why: { type: [string, 'null'], description: 'lost, removed, rekeyed: the reason given by the member who took the article over or removed the member; unverified: the cause and what to do' }
         since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'lost: when the new holder got the article' }
         answer: { type: [string, 'null'], examples: [decline, later, busy, expired], description: 'answered: the holder''s answer, or `expired` if the request timed out. In that case `by` is the current holder, or this member if there is none' }
-        message: { type: [string, 'null'], description: 'asked, answered: the sender''s message' }
-        seconds: { type: [integer, 'null'], description: 'asked: how long this editor has left to answer; answered with `later`: the time until the hand-over' }
-        notice: { type: [string, 'null'], description: 'lost, answered, cloned, removed, rekeyed, promoted: the notice''s id, if there is one. A notice is sent when it occurs, and again at the start of each stream until it is marked as seen. An answer has the id of its request' }
+        message: { type: [string, 'null'], description: 'asked, missed, answered: the sender''s message' }
+        seconds: { type: [integer, 'null'], description: 'asked: how long this editor has left to answer; answered with `later`: the time in which the holder expects to finish' }
+        notice: { type: [string, 'null'], description: 'lost, answered, missed, given, cloned, removed, rekeyed, promoted: the notice''s id, if there is one. A notice is sent when it occurs, and again at the start of each stream until it is marked as seen. An answer has the id of its request' }
         notices: { type: array, items: { type: string }, description: 'seen: the notices that this editor has seen' }
-        at: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'lost, answered, cloned: when the event was detected, according to this machine''s clock' }
+        at: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'lost, answered, missed, given, cloned: when the event was detected, according to this machine''s clock' }
         session: { oneOf: [{ $ref: '#/components/schemas/SessionID' }, { type: 'null' }], description: 'session, moved: the session that the event is for; lost: the first of `sessions`' }
         articles: { type: array, items: { type: string }, description: 'session: the articles that the session holds or waits for' }
         unverified: { type: array, items: { type: string }, description: 'session: those of `articles` that this machine cannot verify at the moment' }

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Byline's local API
-  version: 0.23.0
+  version: 0.24.0
   description: |
     `bylined` serves this API on its Unix socket for its user's programs, and on loopback TCP for its user's
     browsers (see `byline board`). Bodies are JSON. Article ids are percent-encoded in paths, with "/" as %2F,
@@ -21,7 +21,7 @@ servers:
     description: |
       byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. For the default home,
       $XDG_RUNTIME_DIR/byline/byline.sock is a link to it. The `Server` response header contains the daemon's
-      version, as in `bylined/0.23.0`. Beyond 512 open connections, a further one waits for at most a second, and
+      version, as in `bylined/0.24.0`. Beyond 512 open connections, a further one waits for at most a second, and
       then gets status 503 with the error `limit`.
   - url: http://127.0.0.1:7948
     description: |

@@ -251,7 +251,7 @@ paths:
     post:
       tags: [Locks]
       summary: Claims a free or orphaned article. If this member already holds it, the lock stays and is also added to the given session.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, not: { required: [reserve], properties: { reserve: { const: true } }, anyOf: [{ required: [session], properties: { session: { type: string } } }, { required: [agent], properties: { agent: { type: string, minLength: 1 } } }] }, properties: { reserve: { $ref: '#/components/schemas/LockRequest/properties/reserve' }, lease: { $ref: '#/components/schemas/LockRequest/properties/lease' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, not: { required: [reserve], properties: { reserve: { const: true } }, anyOf: [{ required: [session], properties: { session: { type: string } } }, { required: [agent], properties: { agent: { type: string, minLength: 1 } } }] }, properties: { reserve: { $ref: '#/components/schemas/LockRequest/properties/reserve' }, untilOpened: { $ref: '#/components/schemas/LockRequest/properties/untilOpened' }, lease: { $ref: '#/components/schemas/LockRequest/properties/lease' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`' }
@@ -264,7 +264,7 @@ paths:
     post:
       tags: [Locks]
       summary: Releases this member's lock or pending claim, and optionally records the last saved revision.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, session: { type: [string, 'null'], description: 'With `exclusive`: the id of the session. Otherwise it is ignored' }, exclusive: { $ref: '#/components/schemas/LockRequest/properties/exclusive' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, session: { type: [string, 'null'], description: 'With `exclusive`: the id of the session. Otherwise it is ignored' }, exclusive: { $ref: '#/components/schemas/LockRequest/properties/exclusive' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`released`' }
@@ -556,7 +556,7 @@ paths:
     post:
       tags: [Locks]
       summary: Releases all of the articles, or none.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [articles], properties: { articles: { $ref: '#/components/schemas/ArticleList' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [articles], properties: { articles: { $ref: '#/components/schemas/ArticleList' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/BatchAnswer', description: '`released`' }
@@ -575,13 +575,13 @@ paths:
       tags: [Waiting and hand-over]
       summary: Takes an article over from its holder, who is notified.
       description: If the lock has unsaved changes, the request waits up to 5 s for the holder's programs to save. The result is in the `handover` field of the returned lock.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { now: { $ref: '#/components/schemas/LockRequest/properties/now' }, untilPageCloses: { $ref: '#/components/schemas/LockRequest/properties/untilPageCloses' }, undo: { $ref: '#/components/schemas/LockRequest/properties/undo' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, reason: { $ref: '#/components/schemas/LockRequest/properties/reason' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' }, from: { $ref: '#/components/schemas/LockRequest/properties/from' }, force: { $ref: '#/components/schemas/LockRequest/properties/force' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, lease: { $ref: '#/components/schemas/LockRequest/properties/lease' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { now: { $ref: '#/components/schemas/LockRequest/properties/now' }, undo: { $ref: '#/components/schemas/LockRequest/properties/undo' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, reason: { $ref: '#/components/schemas/LockRequest/properties/reason' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' }, from: { $ref: '#/components/schemas/LockRequest/properties/from' }, force: { $ref: '#/components/schemas/LockRequest/properties/force' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, lease: { $ref: '#/components/schemas/LockRequest/properties/lease' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`' }
         '202': { $ref: '#/components/responses/LockAnswer', description: '`pending` (policy quorum)' }
         '404': { $ref: '#/components/responses/Error', description: 'The session is not open (`noSession`).' }
-        '409': { $ref: '#/components/responses/LockAnswer', description: '`refused`, with the reason in `refusal`. `needsConfirmation`: the holder is online and was active in the last two minutes; `agentMustForce`: an agent requested an article that a person holds; `cutOff`: this machine is cut off' }
+        '409': { $ref: '#/components/responses/LockAnswer', description: '`refused`, with the reason in `refusal`. `needsConfirmation`: the holder is online and was active in the last two minutes, or may have unsaved changes; `agentMustForce`: an agent requested an article that a person holds; `cutOff`: this machine is cut off' }
   /v1/locks/{article}/wait:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
@@ -596,7 +596,7 @@ paths:
         has no `more`. The stream counts as a connection of the given session, and opens that session if
         necessary. A client that loses the stream keeps its place if it repeats the request with the same
         session within ten seconds. DELETE /v1/sessions/{session} leaves the line immediately.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, seconds: { $ref: '#/components/schemas/LockRequest/properties/seconds' }, lasting: { $ref: '#/components/schemas/LockRequest/properties/lasting' }, untilPageCloses: { $ref: '#/components/schemas/LockRequest/properties/untilPageCloses' }, question: { $ref: '#/components/schemas/LockRequest/properties/question' }, acksOnly: { $ref: '#/components/schemas/LockRequest/properties/acksOnly' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, lease: { $ref: '#/components/schemas/LockRequest/properties/lease' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, seconds: { $ref: '#/components/schemas/LockRequest/properties/seconds' }, lasting: { $ref: '#/components/schemas/LockRequest/properties/lasting' }, question: { $ref: '#/components/schemas/LockRequest/properties/question' }, acksOnly: { $ref: '#/components/schemas/LockRequest/properties/acksOnly' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, lease: { $ref: '#/components/schemas/LockRequest/properties/lease' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`; or a stream' }
@@ -620,7 +620,7 @@ paths:
       tags: [Waiting and hand-over]
       summary: Hands an article over to another member. No third member can claim it in between.
       description: If the lock has unsaved changes, the request waits up to 5 s for this member's programs to save.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [to], properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, to: { type: string, minLength: 1 } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [to], properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, to: { type: string, minLength: 1 } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`given`; `next` is the recipient' }
@@ -642,7 +642,7 @@ paths:
         An unanswered request expires 15 seconds after its deadline, even across restarts and sleep. This
         member then receives `answered` with the answer `expired`. After the answer `later`, it stays in line
         until an hour after the promised time.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, untilPageCloses: { $ref: '#/components/schemas/LockRequest/properties/untilPageCloses' }, message: { $ref: '#/components/schemas/LockRequest/properties/message' }, seconds: { type: [integer, 'null'], minimum: 1, maximum: 86400 } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, message: { $ref: '#/components/schemas/LockRequest/properties/message' }, seconds: { type: [integer, 'null'], minimum: 1, maximum: 86400 } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '202': { $ref: '#/components/responses/LockAnswer', description: '`asked`; or `pending`: this member''s own claim is waiting for acknowledgements (policy quorum)' }
@@ -1451,8 +1451,9 @@ components:
         changes: { $ref: '#/components/schemas/ChangeStatus', description: 'If absent, the state is unknown. Do not treat that as saved' }
         handover: { $ref: '#/components/schemas/HandoverReport', description: 'How the previous tenure ended; absent if there is nothing to report' }
         away: { $ref: '#/components/schemas/AwayNote', description: The holder's away note }
-        reserved: { type: boolean, description: 'True if the lock is reserved; otherwise absent. A reserved lock stays `held` while its holder is offline, for up to seven days. If it is a folder''s file or has unsaved changes, it becomes an orphan with unsaved changes instead' }
-        lasting: { type: boolean, description: 'True if this member holds the lock until it is released manually; otherwise absent' }
+        reserved: { type: boolean, description: 'True if the lock is reserved; otherwise absent. A reserved lock stays `held` while its holder is offline. If it is a folder''s file or has unsaved changes, it becomes an orphan with unsaved changes instead' }
+        lasting: { type: boolean, description: 'True if this member holds the lock, and no session ends it at present; otherwise absent. Without `untilOpened`, it lasts until it is released' }
+        untilOpened: { type: boolean, description: 'True if this member got the lock from a colleague, and no session has claimed it since; otherwise absent. `lasting` is then true too. Once a session has claimed it, it ends with its last session. A `refreshed` event reports the change' }
         seenBy:
           description: How many of the online members are known to have received the claim
           type: object
@@ -1481,7 +1482,7 @@ components:
         title: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'claim, wait: the headline; at most 256 bytes' }
         note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'claim, take, wait: a note for colleagues, shown in the line and with the claim; release, give: a note for the next holder; at most 256 bytes' }
         session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$', description: 'claim, take, wait, ask: the session whose end also ends the claim or request; release: see `exclusive`; saved, changes: the reporting session' }
-        agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, take, wait, ask: the name of the agent that makes the request, at most 64 bytes; defaults to the session''s agent' }
+        agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, take, wait, ask, release, give: the name of the agent that makes the request, at most 64 bytes; defaults to the session''s agent. An agent never shares or ends the lock of the user on its machine: such a request is refused with `exclusive`' }
         revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'claim, take, wait: the revision of the caller''s copy, which causes a warning if another revision was saved last; release, saved: the CMS''s name for the saved revision, passed on to the next holder; check: the revision on which the text to be saved is based; at most 128 bytes' }
         offline: { type: [boolean, 'null'], default: false, description: 'claim, take: allows claiming a colleague''s article while this machine is cut off, or is alone and does not know that the holder has left' }
         above: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'claim, take, wait: a token that the claim must exceed, because the CMS has seen it; at most 2^24 above the daemon''s Lamport clock, which it advances by at most 2^24 a minute' }
@@ -1494,7 +1495,7 @@ components:
         message: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'ask, answer: at most 256 bytes' }
         seconds: { type: [number, 'null'], minimum: 0, maximum: 31622400, description: 'ask: how long the holder has to answer, 1 to 86400, default 120; values below 30 are raised to 30. answer with `later` (required): the time in which you expect to finish, 1 to 86400. wait: how long to wait, even across restarts and sleep; unlimited by default' }
         reserve: { type: [boolean, 'null'], default: false, description: 'claim: whether the lock stays while this machine is off, and does not pass to the line or after an unanswered request. It also reserves a lock that this member holds already. It is a bad request with `agent` or `session`, in a batch, and for take, wait or ask' }
-        lasting: { type: [boolean, 'null'], default: false, description: 'wait: whether the claim stays when the session ends' }
+        lasting: { type: [boolean, 'null'], default: false, description: 'wait: whether the claim stays when the session ends. It then lasts until it is released or, with `question`, until it is opened' }
         question: { type: [string, 'null'], description: 'wait, in a stream: the `question` id of a request to the holder. The wait ends if the holder declines that request' }
         acksOnly: { type: [boolean, 'null'], default: false, description: 'wait, in a stream: waits only for the acknowledgements of an existing claim (policy quorum), and never joins the line' }
         token: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'check: the token to check. With `claim`, it must be that claim''s token' }
@@ -1509,7 +1510,7 @@ components:
         sequence: { type: [integer, 'null'], minimum: 0, maximum: 18446744073709551615, description: 'changes, saved: a number that increases with each report of a session; a state, or a revision that is already recorded, is ignored if its number is lower' }
         now: { type: [boolean, 'null'], default: false, description: 'take: takes over without letting the holder save first' }
         undo: { type: [boolean, 'null'], default: false, description: 'take: takes the article back without confirmation within 10 minutes of losing it; otherwise refused with `nothingToUndo`' }
-        untilPageCloses: { type: [boolean, 'null'], default: false, description: 'take, ask, wait, outside a session: the first session of a browser that claims the resulting lock becomes its owner, so the lock ends with that page. That does not apply to a folder''s file, or while a script reports unsaved changes. A later claim outside a session makes the lock last, and so does a restart of the daemon before a page has claimed it' }
+        untilOpened: { type: [boolean, 'null'], default: false, description: 'claim: whether the claim leaves the lifetime of a lock that this member holds as it is, so that it counts neither as opening the article nor as a claim by hand. Outside a session, a new lock then has `untilOpened`' }
     ArticleList: { type: array, minItems: 1, maxItems: 16, items: { $ref: '#/components/schemas/ArticleID' } }
     BatchAnswer:
       type: object
@@ -1580,7 +1581,7 @@ components:
           type: string
           examples: [heldByOther, pendingOther, keptForOther, cutOff, needsConfirmation, agentMustForce, exclusive, notHeld, heldBySelf, notInLine, absent, notAsked, askedByMany, declined, expired, superseded, unsaved, nothingToUndo]
           description: 'refused: the reason'
-        warning: { type: string, description: 'held, pending: a human-readable warning that the caller''s revision is not the last one saved, or that a colleague holds a similar id. For a guest, also that the file may be open outside Byline' }
+        warning: { type: string, description: 'held, pending: a human-readable warning that the caller''s revision is not the last one saved, or that a colleague holds a similar id. For a guest, also that the file may be open outside Byline. held, released: that no colleague knows yet that a reservation has begun or ended' }
         similarLocks: { type: array, items: { type: string }, description: 'The similar ids that `warning` names' }
         holderGone: { type: boolean, description: 'refused, asked, waiting: true if the holder is gone, and so cannot answer a request; otherwise absent' }
         question: { type: string, description: 'asked: the id of the request; the notice of its answer has the same id' }

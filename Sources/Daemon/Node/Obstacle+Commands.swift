@@ -1,4 +1,4 @@
-internal import BylineClient
+package import BylineClient
 
 /// The errors of commands that got no reply.
 extension Obstacle {
@@ -6,7 +6,7 @@ extension Obstacle {
 
     /// Returns the error for a failed disk write. `isDone` is true if the command took effect
     /// anyway.
-    static func disk(isDone: Bool) -> Obstacle {
+    package static func disk(isDone: Bool) -> Obstacle {
         isDone
             ? Obstacle(
                 "the change was made, but this machine cannot write to its disk, so a "

@@ -58,20 +58,14 @@ public struct NotificationButton: Hashable, Sendable {
         func offering(_ offer: HolderState.Offer) -> Self {
             let label = Wording.editor.title(of: offer)
             let session = event.session
-            // As after the board's buttons, the lock ends with the page in which it is then edited.
-            let isForPage = session == nil
             switch offer {
-            case .ask:
-                let request = AskRequest(session: session, untilPageCloses: isForPage)
-                return button("ask", label, .ask(request))
-            case .wait:
-                let request = WaitRequest(session: session, untilPageCloses: isForPage)
-                return button("wait", label, .wait(request))
+            case .ask: return button("ask", label, .ask(AskRequest(session: session)))
+            case .wait: return button("wait", label, .wait(WaitRequest(session: session)))
             case .withdraw: return button("release", label, .release)
             case .take, .takeAnyway:
                 // The notification has named the holder, so the press is the confirmation.
                 let request = TakeRequest(
-                    confirmed: true, from: event.lock?.holder.member, untilPageCloses: isForPage,
+                    confirmed: true, from: event.lock?.holder.member,
                     session: session, offline: offer == .takeAnyway)
                 // A press of *Take over* may arrive just after the notification was replaced.
                 return button(request.offline ? "anyway" : "take", label, .take(request))
@@ -79,7 +73,7 @@ public struct NotificationButton: Hashable, Sendable {
         }
         switch event.name {
         case .lost where event.undoUntil != nil:
-            let request = TakeRequest(undo: true, untilPageCloses: true)
+            let request = TakeRequest(undo: true)
             return [button("take", Language.current.t("Take back"), .take(request))]
         case .asked:
             return [

@@ -112,7 +112,7 @@ package enum DocumentLimits {
     /// How long a notification's buttons work, and so how long their session stays open.
     static let buttons = Duration.seconds(600)
     /// An article that the editor got by waiting in line is released unless she opens it this soon.
-    static let reservation = Duration.seconds(300)
+    static let timeToOpen = Duration.seconds(300)
     /// How long the watcher waits for a colleague's missing save, to announce its arrival.
     static let arrival = Duration.seconds(3_600)
     /// A save that has not arrived after this time no longer makes a copy stale.

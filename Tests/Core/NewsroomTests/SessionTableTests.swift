@@ -15,22 +15,6 @@ import Testing
 
     init() throws { article = try ArticleID("front-page") }
 
-    @Test("A shared claim belongs to the newest open session, and ends with the last one")
-    func sharedArticle() {
-        var sessionTable = SessionTable(at: start)
-        sessionTable.own(article, in: outer)
-        let shared = sessionTable.share(article, with: inner)
-        #expect(shared?.owners == ClaimOwners(isLasting: false, sessions: [outer, inner]))
-        #expect(shared?.before == outer)
-        let again = sessionTable.share(article, with: inner)
-        #expect(again == nil, "nothing new")
-        let left = sessionTable.leave(article, by: inner)
-        #expect(left == ClaimOwners(isLasting: false, sessions: [outer]))
-        let over = sessionTable.leave(article, by: outer)
-        #expect(over == nil)
-        #expect(sessionTable == SessionTable(at: start))
-    }
-
     @Test("A closed session is kept briefly if it has a claim or a wait, and otherwise not")
     func closing() {
         var sessionTable = SessionTable(at: start)

@@ -44,7 +44,7 @@ import Testing
         service.press("other")
         service.press("take")
         let press = try #require(await presses.next())
-        let takeBack = TakeRequest(undo: true, untilPageCloses: true)
+        let takeBack = TakeRequest(undo: true)
         #expect(press.article == "a" && press.action == .request(.take(takeBack)))
         notifier.take(Event(.fileHeld, "Ada holds b", of: "b") { $0.session = "s" })
         #expect(await eventually { notifier.counts.shown == 2 })

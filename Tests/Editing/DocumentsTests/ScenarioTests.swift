@@ -164,13 +164,20 @@ import Testing
         #expect(play(storage, [.vim, .vim], ada(.open), grace(.open), ada(.close)).holder == nil)
     }
 
-    @Test(arguments: [false, true])
-    func `closing a document ends a lock from a colleague, unless it is reserved`(isReserved: Bool)
-    {
+    @Test(arguments: [Scenario.Program.vim, .libreOffice, .neovim, .window], [false, true])
+    func `closing a document ends a lock from a colleague, unless it is reserved`(
+        program: Scenario.Program, isReserved: Bool
+    ) {
         let result = play(
-            .syncthing, [.vim, .vim], grace(.open, .give, .close), isReserved ? ada(.reserve) : [],
-            ada(.open, .type, .save, .close))
+            .syncthing, [program, .vim], grace(.open, .give, .close),
+            isReserved ? ada(.reserve) : [], ada(.open, .close))
         #expect(result.holder == (isReserved ? 0 : nil))
+    }
+
+    @Test func `closing an outdated buffer after a take-over keeps the lock`() {
+        let work = ada(.open) + grace(.open, .type, .save) + ada(.take, .close)
+        #expect(play(.nfs, [.neovim, .vim], work).holder == 0)
+        #expect(play(.nfs, [.neovim, .vim], work, ada(.open, .close)).holder == nil)
     }
 
     @Test func `a reader takes the free lock by starting to type`() {

@@ -14,7 +14,7 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
     /// Every alert has a cause, and names no innocent person.
     case noFalseAlarm = "D4"
     /// At rest, every changed buffer is locked or warned of. No lock outlives its document, except
-    /// claims by hand, leases and unsaved orphans.
+    /// claims by hand, reservations, leases and unsaved orphans.
     case noGhostLock = "D5"
     /// Once the daemons know each other's claims, two writers are never both told to go ahead, and
     /// a stale one is warned.

@@ -149,6 +149,11 @@ extension Scenario {
             guard let act = Self.emacsVariants[step.act] else { continue }
             steps[index] = Step(step.machine, act, after: step.milliseconds)
         }
+        guard seed % 5 == 2 else { return }
+        for (index, step) in steps.enumerated() where step.milliseconds == 12_000 && index % 2 == 0
+        {
+            steps[index] = Step(step.machine, .reserve, after: step.milliseconds)
+        }
     }
 
     /// A scenario in which most programs leave no marker.

@@ -115,11 +115,12 @@ import Testing
     func `a session that becomes exclusive leaves the claims that it shares`(policy: LockPolicy) {
         let cluster = Cluster.office(under: policy)
         let agent = cluster[0].openAgent(isExclusive: false)
-        cluster[0].claim(article)
         cluster[0].claim(article, in: agent)
+        cluster[0].claim(article)
         cluster.run(.seconds(1))
+        #expect(cluster[0].owners(of: article) == ClaimOwners(sessions: [agent]))
         #expect(cluster[0].ask(.openSession(agent, isExclusive: true)) == .session([]))
-        #expect(cluster[0].owners(of: article) == ClaimOwners() && cluster[0].holds(article))
+        #expect(cluster[0].owners(of: article) == nil && cluster[0].holds(article))
     }
 
     @Test(arguments: policies)

@@ -211,7 +211,7 @@ final class RecordDraw {
 
     private func owners() -> ClaimOwners {
         let sessions = Set((0..<number(4)).map { _ in session() }).sorted()
-        return ClaimOwners(isLasting: sessions.isEmpty || number(2) == 0, sessions: sessions)
+        return ClaimOwners(isLasting: number(2) == 0, sessions: sessions)
     }
 
     private func article() -> ArticleID { articles[number(articles.count)] }

@@ -26,7 +26,7 @@ import Testing
     }
 
     @Test(arguments: [TestNewsroom.advisory, .quorum])
-    func `an editor with a new key regains the articles that nobody claimed meanwhile`(
+    func `an editor with a new key regains the reserved articles that nobody claimed meanwhile`(
         _ founded: TestNewsroom
     ) throws {
         let cluster = Cluster(5, founded: founded)
@@ -34,8 +34,10 @@ import Testing
         // The second and third machines belong to one editor.
         cluster[1].ask(.vouch(cluster[2].member, isOwn: true))
         cluster[2].ask(.vouch(cluster[1].member, isOwn: true))
-        cluster[2].claim(mine)
-        cluster[2].claim(taken)
+        let unreserved = try ArticleID("ferry")
+        cluster[2].reserve(mine)
+        cluster[2].reserve(taken)
+        cluster[2].claim(unreserved)
         cluster.run(.seconds(2))
         let thief = cluster[2].member
         let next = try rekey(cluster, 2)
@@ -51,6 +53,7 @@ import Testing
         cluster.run(.seconds(10))
         for node in [0, 1, 3, 4, next].map({ cluster[$0] }) {
             #expect(node.lock(mine)?.claim.member == cluster[next].member, "node \(node.index)")
+            #expect(node.lock(mine)?.claim.isReserved == true && node.lock(unreserved) == nil)
             #expect(node.lock(taken)?.claim.member == cluster[3].member, "node \(node.index)")
             #expect(node.state.locking.claims.isSameEditor(cluster[1].member, cluster[next].member))
         }

@@ -46,7 +46,7 @@ extension Node {
     private func isReserved(by node: Node, in cluster: Cluster) -> Bool {
         let lock = cluster[2].lock(story)
         return lock?.claim.member == node.member && lock?.condition == .held
-            && lock.map { cluster[2].state.locking.claims.isReserved($0.claim) } == true
+            && lock?.claim.isReserved == true
     }
 
     @Test(arguments: policies, Departure.allCases)
@@ -97,7 +97,7 @@ extension Node {
     @Test(arguments: [true, false])
     func `a plain claim and a page that closes leave it reserved`(isPageFirst: Bool) {
         let cluster = Cluster.office(3)
-        cluster[0].ask(.openSession(page, isPage: true))
+        cluster[0].ask(.openSession(page))
         if isPageFirst { cluster[0].claim(story, in: page) }
         cluster[0].reserve(story)
         cluster[0].claim(story, in: page)
@@ -114,7 +114,7 @@ extension Node {
         cluster[0].ask(.vouch(cluster[1].member, isOwn: true))
         cluster[1].ask(.vouch(cluster[0].member, isOwn: true))
         cluster.run(.seconds(2))
-        cluster[1].ask(.openSession(page, isPage: true))
+        cluster[1].ask(.openSession(page))
         cluster[1].claim(story, in: page)
         cluster.run(.seconds(3))
         cluster[1].ask(.endSession(page))
@@ -134,9 +134,11 @@ extension Node {
         let lock = try #require(cluster[1].lock(article))
         #expect(lock.condition == .orphaned)
         #expect(cluster[1].claim(article) == .refused(lock.claim, .unsaved))
+        let take = Command.take(article, ClaimDetails(), offline: false, .asking)
+        #expect(cluster[1].ask(take) == .refused(lock.claim, .needsConfirmation))
     }
 
-    @Test func `it ends after seven days of absence, and the line moves on`() {
+    @Test func `after seven days of absence, it ends when its holder returns`() {
         let cluster = office()
         leave(cluster)
         for _ in 1...3 {
@@ -147,6 +149,9 @@ extension Node {
         cluster[1].wait(for: story)
         cluster.leap(.seconds(2 * 86_400))
         cluster.run(.seconds(60))
+        #expect(isReserved(by: cluster[0], in: cluster))
+        cluster.start(0)
+        cluster.run(.seconds(30))
         #expect(cluster[1].maySave(story))
     }
 
@@ -156,9 +161,6 @@ extension Node {
         for _ in 1...2 {
             cluster.leap(.seconds(4 * 86_400))
             cluster.run(.seconds(40))
-            cluster[0].claim(try ArticleID("ferry"))
-            cluster[0].release(try ArticleID("ferry"))
-            cluster.run(.seconds(2))
         }
         leave(cluster)
         cluster.start(1)

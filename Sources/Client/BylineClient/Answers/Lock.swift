@@ -111,16 +111,18 @@ public struct Lock: Codable, Hashable, Sendable {
     public var handover: HandoverReport?
     /// The holder's away note.
     public var away: AwayNote?
-    /// True for a lock of the local member that stays until it is released explicitly; otherwise
-    /// nil.
+    /// True for a lock of the local member that no session ends at present; otherwise nil.
     public var lasting: Bool?
+    /// True for a ``lasting`` lock that came from a colleague and has not been opened; otherwise
+    /// nil. Once a session has claimed it, it ends with its last session.
+    public var untilOpened: Bool?
     /// True if the lock stays with its holder while the holder is offline; otherwise nil.
     public var reserved: Bool?
 
     private enum CodingKeys: String, CodingKey {
         case article, desk, title, state, holder, term, token, claim, since, note, established
         case seenBy, missing, line, reason, activity, lastActive, lastRevision, changes, handover
-        case away, lasting, reserved
+        case away, lasting, untilOpened, reserved
         case opaqueContext = "context"
     }
 
@@ -178,6 +180,7 @@ public struct Lock: Codable, Hashable, Sendable {
         try container.encodeIfPresent(handover, forKey: .handover)
         try container.encodeIfPresent(away, forKey: .away)
         try container.encodeIfPresent(lasting, forKey: .lasting)
+        try container.encodeIfPresent(untilOpened, forKey: .untilOpened)
         try container.encodeIfPresent(reserved, forKey: .reserved)
     }
 }
@@ -200,6 +203,9 @@ extension Lock {
     package var notableHandover: HandoverReport? {
         handover.flatMap { $0.isInformative || article.contains("/") ? $0 : nil }
     }
+
+    /// Whether the lock came from a colleague, and no program has opened the article since.
+    package var isUnopened: Bool { untilOpened == true }
 
     /// Whether the lock is reserved, and does not become an orphan because of unsaved changes.
     package var isKeptByReservation: Bool { reserved == true && !isUnsaved }

@@ -57,7 +57,7 @@ public struct RefusalWord: OpenEnum {
     public static var keptForOther: Self { named() }
     /// The daemon is cut off and cannot reach the holder.
     public static var cutOff: Self { named() }
-    /// The holder is active, so a take-over must be confirmed.
+    /// The holder is active or may have unsaved changes, so a take-over must be confirmed.
     public static var needsConfirmation: Self { named() }
     /// An agent requested an article that a person holds, so it must force the take-over.
     public static var agentMustForce: Self { named() }
@@ -81,8 +81,8 @@ public struct RefusalWord: OpenEnum {
     public static var superseded: Self { named() }
     /// The holder has unsaved changes, so only a take-over gets the article.
     public static var unsaved: Self { named() }
-    /// Another program on this machine holds or waits for the article, and one of the two sessions
-    /// is exclusive.
+    /// Another program on this machine holds or waits for the article. One of the two sessions is
+    /// exclusive, or the caller is an agent and the other program is the user's.
     public static var exclusive: Self { named() }
     /// The caller has not lost the article in the last ten minutes.
     public static var nothingToUndo: Self { named() }
@@ -98,8 +98,9 @@ public struct LockAnswer: StatusReply {
     public let lock: Lock?
     /// The reason for a refusal; nil if the request was not refused.
     public let refusal: RefusalWord?
-    /// A warning about a successful request: the caller's copy is not the last revision, or a
-    /// colleague holds an article with a similar id.
+    /// A warning about a successful request: the caller's copy is not the last revision, a
+    /// colleague holds an article with a similar id, or no colleague knows that a reservation has
+    /// begun or ended.
     public var warning: String?
     /// The similar ids that ``warning`` names; nil if it names none.
     public var similarLocks: [String]?

@@ -39,11 +39,14 @@ public struct BatchReleaseRequest: Codable, Hashable, Sendable {
     public var articles: [String]
     /// A note for each next holder.
     public var note: String?
+    /// See ``ReleaseRequest/agent``.
+    public var agent: String?
 
     /// Creates a request.
-    public init(_ articles: [String], note: String? = nil) {
+    public init(_ articles: [String], note: String? = nil, agent: String? = nil) {
         self.articles = articles
         self.note = note
+        self.agent = agent
     }
 }
 

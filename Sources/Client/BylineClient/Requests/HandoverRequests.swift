@@ -2,7 +2,7 @@
 public struct TakeRequest: OptionalArticleRequest {
     /// The reason, which the previous holder sees.
     public var reason: String?
-    /// Whether the caller confirms a take-over from an active holder.
+    /// Whether the caller confirms a take-over from a holder who is active or has unsaved changes.
     @DefaultFalse public var confirmed: Bool
     /// The key of the holder to whom ``confirmed`` applies. A take-over from any other holder needs
     /// a new confirmation. Nil applies it to any holder.
@@ -13,9 +13,6 @@ public struct TakeRequest: OptionalArticleRequest {
     @DefaultFalse public var now: Bool
     /// Whether to take back an article that was lost in the last ten minutes.
     @DefaultFalse public var undo: Bool
-    /// Outside a session: whether the first page in a browser that claims the resulting lock
-    /// becomes its owner, so that the lock ends with that page.
-    @DefaultFalse public var untilPageCloses: Bool
     /// See ``LockRequest/note``.
     public var note: String?
     /// See ``LockRequest/session``.
@@ -38,7 +35,7 @@ public struct TakeRequest: OptionalArticleRequest {
     /// Creates a request.
     public init(
         reason: String? = nil, confirmed: Bool = false, from: String? = nil, force: Bool = false,
-        now: Bool = false, undo: Bool = false, untilPageCloses: Bool = false, note: String? = nil,
+        now: Bool = false, undo: Bool = false, note: String? = nil,
         session: String? = nil, agent: String? = nil, revision: String? = nil,
         offline: Bool = false, above: UInt64? = nil, context: JSONValue? = nil,
         resume: String? = nil, lease: Int? = nil
@@ -49,7 +46,6 @@ public struct TakeRequest: OptionalArticleRequest {
         self.force = force
         self.now = now
         self.undo = undo
-        self.untilPageCloses = untilPageCloses
         self.note = note
         self.session = session
         self.agent = agent
@@ -68,11 +64,14 @@ public struct GiveRequest: ArticleRequest {
     public var to: String?
     /// A note for the recipient.
     public var note: String?
+    /// See ``ReleaseRequest/agent``.
+    public var agent: String?
 
     /// Creates a request.
-    public init(to: String, note: String? = nil) {
+    public init(to: String, note: String? = nil, agent: String? = nil) {
         self.to = to
         self.note = note
+        self.agent = agent
     }
 }
 
@@ -87,19 +86,16 @@ public struct AskRequest: OptionalArticleRequest {
     public var session: String?
     /// See ``LockRequest/agent``.
     public var agent: String?
-    /// See ``TakeRequest/untilPageCloses``.
-    @DefaultFalse public var untilPageCloses: Bool
 
     /// Creates a request.
     public init(
         message: String? = nil, seconds: Double? = nil, session: String? = nil,
-        agent: String? = nil, untilPageCloses: Bool = false
+        agent: String? = nil
     ) {
         self.message = message
         self.seconds = seconds
         self.session = session
         self.agent = agent
-        self.untilPageCloses = untilPageCloses
     }
 }
 

@@ -42,13 +42,16 @@ public struct LockRequest: OptionalArticleRequest {
     /// For a person's claim outside a session: whether the lock stays while this machine is off. It
     /// also reserves a lock that the caller holds already.
     @DefaultFalse public var reserve: Bool
+    /// Whether the claim leaves the lifetime of a lock that the caller holds as it is. Outside a
+    /// session, a new lock then has ``Lock/untilOpened``.
+    @DefaultFalse public var untilOpened: Bool
 
     /// Creates a request.
     public init(
         desk: String? = nil, title: String? = nil, note: String? = nil, session: String? = nil,
         agent: String? = nil, revision: String? = nil, offline: Bool = false, above: UInt64? = nil,
         confirmed: Bool = false, context: JSONValue? = nil, resume: String? = nil,
-        lease: Int? = nil, reserve: Bool = false
+        lease: Int? = nil, reserve: Bool = false, untilOpened: Bool = false
     ) {
         self.desk = desk
         self.title = title
@@ -63,6 +66,7 @@ public struct LockRequest: OptionalArticleRequest {
         self.resume = resume
         self.lease = lease
         self.reserve = reserve
+        self.untilOpened = untilOpened
     }
 
     /// Creates a request whose fields `fill` sets.
@@ -83,16 +87,20 @@ public struct ReleaseRequest: OptionalArticleRequest {
     /// Whether only the claim or the place in the queue of ``session`` ends. Otherwise a release
     /// ends the member's claim, whichever program has made it.
     @DefaultFalse public var exclusive: Bool
+    /// The name of the agent that makes the request; nil for a person. An agent never ends the lock
+    /// of the user on its machine.
+    public var agent: String?
 
     /// Creates a request.
     public init(
         revision: String? = nil, note: String? = nil, session: String? = nil,
-        exclusive: Bool = false
+        exclusive: Bool = false, agent: String? = nil
     ) {
         self.revision = revision
         self.note = note
         self.session = session
         self.exclusive = exclusive
+        self.agent = agent
     }
 }
 

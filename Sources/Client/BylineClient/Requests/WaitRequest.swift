@@ -5,7 +5,8 @@ public struct WaitRequest: OptionalArticleRequest {
     /// The session with which the wait ends. A streamed request opens this session, and without one
     /// it uses a session that lasts while the response is read.
     public var session: String?
-    /// Whether the resulting claim stays after the session ends.
+    /// Whether the resulting claim stays after the session ends. It then lasts until it is released
+    /// or, with a ``question``, until it is opened.
     @DefaultFalse public var lasting: Bool
     /// The id of a request to the holder (``LockAnswer/question``). A streamed wait ends if that
     /// request is declined.
@@ -13,8 +14,6 @@ public struct WaitRequest: OptionalArticleRequest {
     /// Whether a streamed wait only awaits the acknowledgements of an existing claim, and never
     /// joins the queue.
     @DefaultFalse public var acksOnly: Bool
-    /// See ``TakeRequest/untilPageCloses``.
-    @DefaultFalse public var untilPageCloses: Bool
     /// See ``LockRequest/desk``.
     public var desk: String?
     /// See ``LockRequest/title``.
@@ -39,7 +38,7 @@ public struct WaitRequest: OptionalArticleRequest {
     /// Creates a request.
     public init(
         seconds: Double? = nil, session: String? = nil, lasting: Bool = false,
-        question: String? = nil, acksOnly: Bool = false, untilPageCloses: Bool = false,
+        question: String? = nil, acksOnly: Bool = false,
         desk: String? = nil, title: String? = nil, note: String? = nil, agent: String? = nil,
         revision: String? = nil, above: UInt64? = nil, confirmed: Bool = false,
         context: JSONValue? = nil, resume: String? = nil, lease: Int? = nil
@@ -49,7 +48,6 @@ public struct WaitRequest: OptionalArticleRequest {
         self.lasting = lasting
         self.question = question
         self.acksOnly = acksOnly
-        self.untilPageCloses = untilPageCloses
         self.desk = desk
         self.title = title
         self.note = note

@@ -29,6 +29,9 @@ package struct AnswerFacts {
     package var isWithheld = false
     /// Whether the holder has the caller's name, and so may be her other machine.
     package var isNamesake = false
+    package var isByAgent = false
+    package var hasEndedAwayNote = false
+    package var unheardReservation: Wording.UnheardReservation?
 
     package init() {}
 }

@@ -12,6 +12,10 @@ extension Wording {
             let place = t("You are number {place} in line for {article}.", values)
             return join([place, fact(of: absence, lock), outlook])
         }
+        if answer.refusal == .needsConfirmation {
+            let offline = t("{name} is offline.", ["name": subject(absence.holder)])
+            return join([offline, blockage(by: lock)])
+        }
         let next = lock.isUnsaved ? nil : advice(t("Wait in line, or take it over."))
         if lock.isKeptByReservation { return join([fact(of: absence, lock), next]) }
         return join([t("{name} holds {article}, but is gone.", values), outlook, next])

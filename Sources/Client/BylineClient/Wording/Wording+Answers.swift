@@ -3,7 +3,10 @@ extension Wording {
     /// Nil for an outcome or a refusal without a wording of its own.
     package func text(of answer: LockAnswer, _ facts: AnswerFacts = AnswerFacts()) -> String? {
         guard let text = result(answer, facts) else { return nil }
-        return facts.isWithheld && answer.outcome != .refused ? join([text, withheld]) : text
+        return join([
+            text, facts.hasEndedAwayNote ? t("Your away note has ended.") : nil,
+            facts.isWithheld && answer.outcome != .refused ? withheld : nil,
+        ])
     }
 
     package var withheld: String {
@@ -78,11 +81,13 @@ extension Wording {
                         "Your claim of {article} is waiting until most colleagues' machines "
                             + "confirm it.")
             ]
+        case .released where lock?.holder.isSelf == true:
+            return [t("You released {article}."), detail("the user has it open, and now holds it")]
         case .released where lock != nil:
             return [t("You withdrew your claim."), holding(lock), unsaved]
         case .released:
             let nextInLine = answer.next.map { t("{name} is next in line.", ["name": subject($0)]) }
-            let free = facts.isWithheld ? nil : t("It is free.")
+            let free = facts.isWithheld || facts.unheardReservation != nil ? nil : t("It is free.")
             return [t("You released {article}."), nextInLine ?? free, unsaved]
         case .given: return [t("You gave {article} to {name}.", next), unsaved]
         case .free: return [t("{article} is free."), detail(step(atFreeArticle: facts))]
@@ -125,21 +130,23 @@ extension Wording {
     private func held(_ lock: Lock?, _ facts: AnswerFacts) -> [String?] {
         let isUnverified = lock?.state == .unverified
         let isReserved = lock?.reserved == true
+        let isKnown = facts.unheardReservation == nil
         guard isForTerminal else {
             let doubt = t("This is not confirmed, so a colleague may be editing it too.")
             let handover = lock?.handover.flatMap { $0.isInformative ? $0 : nil }
+            let reservation =
+                isKnown
+                ? t("You reserved {article}. It stays yours while you are offline.")
+                : t("You reserved {article}.")
             return [
-                isReserved
-                    ? t("You reserved {article}. It stays yours while you are offline.")
-                    : t("You now hold {article}."), isUnverified ? doubt : nil,
+                isReserved ? reservation : t("You now hold {article}."), isUnverified ? doubt : nil,
                 handover.map(text(of:)),
             ]
         }
         let label = article + (isUnverified ? " (unverified)" : "")
+        let promise = isKnown ? ". It stays yours while this machine is off" : ""
         return [
-            isReserved
-                ? "you reserved \(label). It stays yours while this machine is off"
-                : "you hold \(label)",
+            isReserved ? "you reserved \(label)\(promise)" : "you hold \(label)",
             lock?.lastRevision.map {
                 "the last revision is \($0.revision), saved by \(name($0.by)) at \(time($0.at))"
             },
@@ -173,6 +180,10 @@ extension Wording {
             "\(name(who)) still has \(limit) articles from you, which is the limit; release "
                 + "\(article), and ask them to claim it"
         case (_, .cutOff?): facts.doubt
+        case (_, .exclusive?)
+        where facts.isByAgent && (answer.lock?.holder.agent == nil || facts.request == .give):
+            "the user of this machine is working on \(article), and an agent cannot share or end "
+                + "that lock; try again when the user has finished"
         case (_, .pendingOther?):
             "\(holder(of: answer.lock)) claimed \(article) and is waiting for acknowledgements"
         case (_, .agentMustForce?):
@@ -213,6 +224,10 @@ extension Wording {
                 t("{name} was the last known holder of {article}, and cannot be reached.", who),
                 t("Wait for a colleague, or take it over anyway."),
             ]
+        case .needsConfirmation where answer.lock?.state != .held && answer.lock?.isUnsaved == true:
+            [blockage(by: answer.lock)]
+        case .needsConfirmation where answer.lock?.isUnsaved == true:
+            [unsavedChanges(in: answer.lock), advice(t("Ask for it, or take it over anyway."))]
         case .needsConfirmation:
             [
                 t("{name} holds {article} and may be working on it.", withNote),

@@ -12,7 +12,10 @@ extension Wording {
             return join([request, outlook(forHolder: event)])
         case .missed: return missedRequest(event)
         case .answered: return answer(event, facts)
-        case .given: return join([gift(event), event.lock?.notableHandover.map(text(of:))])
+        case .given:
+            let reservation =
+                event.lock?.reserved == true ? t("It stays reserved until you release it.") : nil
+            return join([gift(event), reservation, event.lock?.notableHandover.map(text(of:))])
         case .lost where event.reason == .takenOver:
             let subject = detail("you lost \(article): ") ?? ""
             return join([subject + takeover(event)] + aftermath(of: event, facts))

@@ -70,9 +70,15 @@ struct AskCommand: AsyncParsableCommand {
                     "byline: \(argument.article) is a member, but this command takes an article; "
                         + "run `byline ask \(UsageHints.quoted(message))`")
             }
-            // If there is no longer a holder to ask, the wait claims the article.
-            guard wait, asked.outcome == .asked || asked.outcome == .free else { return asked }
-            if asked.outcome == .asked { Output.error("byline: \(asked.text)") }
+            if wait, asked.outcome == .free {
+                // There is no longer a holder to ask.
+                let claim = LockRequest(agent: agent.name, untilOpened: true)
+                return try await ArticleWait.settled(
+                    client.perform(.claim, article, claim), having: nil, within: nil,
+                    through: client)
+            }
+            guard wait, asked.outcome == .asked else { return asked }
+            Output.error("byline: \(asked.text)")
             let request = WaitRequest(question: asked.question, agent: agent.name)
             return try await ArticleWait(article: article, request: request, client: client)
                 .runInOwnSession(within: nil)

@@ -7,7 +7,9 @@ struct AwayCommand: AsyncParsableCommand {
         abstract: "Show an away note beside your name.",
         discussion: """
             Colleagues see the note beside your name, and when their claim of one of your articles \
-            is refused. The note stays until you clear it or claim an article. You keep your locks.
+            is refused. The note stays until you clear it, or until you claim, ask for or wait for \
+            an article. You keep your locks. In a queue, you stand behind the others until the \
+            note ends.
 
             EXAMPLES
               byline away "lunch, back at 14:00"

@@ -13,10 +13,11 @@ struct ClaimCommand: AsyncParsableCommand {
             Claiming an article that you already hold keeps its token, changes its note, title or \
             desk if you give one, and verifies the lock if you are alone in the office.
 
-            With --reserve, the lock stays yours while this machine is off, for up to seven days. \
-            It does not pass to a colleague who waits or asks for it, but a colleague can still \
-            take it over. Release it when you have finished. You can also reserve an article that \
-            you already hold.
+            The lock stays until you release it, even if you open and close the article meanwhile.
+
+            With --reserve, the lock also stays yours while this machine is off. It does not pass \
+            to a colleague who waits or asks for it, but a colleague can still take it over. You \
+            can also reserve an article that you already hold.
 
             If you name several articles, you get all or none. The command lists those that are \
             unavailable. Directories are skipped, and the command fails if you name only \

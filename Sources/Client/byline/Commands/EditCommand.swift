@@ -9,9 +9,9 @@ struct EditCommand: AsyncParsableCommand {
         discussion: """
             Claims the article, waiting for it if necessary, runs COMMAND, and releases the \
             article when COMMAND exits. The exit status is COMMAND's. If byline is killed or loses \
-            its connection to the daemon, the article is released 10 s later. If you already hold \
-            the article, you keep it afterwards, until you run `byline release` or the last \
-            COMMAND that has it open exits.
+            its connection to the daemon, the article is released 10 s later. You keep the lock \
+            afterwards if you have claimed or reserved the article with `byline claim`, or while \
+            another of your programs has it open.
 
             COMMAND must run until you finish editing. Some editors return at once unless you pass \
             a flag, such as `code --wait` or `gvim --nofork`; byline warns when that happens.

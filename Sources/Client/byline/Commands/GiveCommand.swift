@@ -6,8 +6,8 @@ struct GiveCommand: AsyncParsableCommand {
         commandName: "give",
         abstract: "Hand an article over to a colleague.",
         usage: """
-            byline give <article> <member> [--note <note>] [--home <dir>] [--json]
-            byline give --all <member> [--note <note>] [--home <dir>] [--json]
+            byline give <article> <member> [<options>]
+            byline give --all <member> [<options>]
             """,
         discussion: """
             The article goes directly to MEMBER: nobody can claim it in between, not even the \
@@ -18,6 +18,9 @@ struct GiveCommand: AsyncParsableCommand {
             hold the article, and 1 if there is no such member.
 
             If the article has unsaved changes, your programs first get 5 s to save them.
+
+            A reserved story stays reserved, unless the recipient has asked or waited for it. An \
+            agent (--agent) can hand over only an agent's lock.
 
             EXAMPLES
               byline give budget-2025 Grace
@@ -36,6 +39,7 @@ struct GiveCommand: AsyncParsableCommand {
     @Option(name: .long, help: "A note for the recipient; at most 256 bytes.")
     var note: String?
 
+    @OptionGroup var agent: AgentOption
     @OptionGroup var daemon: DaemonOptions
 
     func validate() throws {
@@ -49,10 +53,10 @@ struct GiveCommand: AsyncParsableCommand {
 
     func run() async throws {
         if all {
-            let request = GiveRequest(to: article, note: note)
-            return try await AllHeldArticles.perform(.give, request, through: daemon)
+            let request = GiveRequest(to: article, note: note, agent: agent.name)
+            return try await AllHeldArticles.perform(.give, request, by: agent, through: daemon)
         }
-        let request = GiveRequest(to: member ?? "", note: note)
+        let request = GiveRequest(to: member ?? "", note: note, agent: agent.name)
         try await daemon.perform(.give, daemon.home.articleID(of: article), request)
     }
 }

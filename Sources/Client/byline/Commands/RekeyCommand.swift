@@ -11,8 +11,8 @@ struct RekeyCommand: AsyncParsableCommand {
             For admins only. The old key is revoked within a second, on every machine that has a \
             copy of it. The last word of the output is an invite code. Give it to the editor in \
             person: the machine that joins with it takes the member's place. It gets the member's \
-            articles, unless someone has claimed them since, and is linked to the editor's other \
-            machines.
+            reserved articles, unless someone has claimed them since, and is linked to the \
+            editor's other machines. The editor must claim other articles again.
 
             On the machine that will be used, the editor runs `byline join`.
 

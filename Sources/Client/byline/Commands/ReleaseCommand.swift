@@ -15,6 +15,9 @@ struct ReleaseCommand: AsyncParsableCommand {
             pending claim. Any `byline edit` or browser tab of yours that has one of them open is \
             notified.
 
+            An agent (--agent) can release only an agent's lock. If the user has opened the \
+            article meanwhile, the lock passes to the user.
+
             EXAMPLES
               byline release budget-2025
               byline release budget-2025 budget-chart
@@ -46,6 +49,7 @@ struct ReleaseCommand: AsyncParsableCommand {
     @Option(name: .long, help: "A note for the next holder; at most 256 bytes.")
     var note: String?
 
+    @OptionGroup var agent: AgentOption
     @OptionGroup var daemon: DaemonOptions
 
     func validate() throws {
@@ -68,15 +72,15 @@ struct ReleaseCommand: AsyncParsableCommand {
     func run() async throws {
         guard let article else {
             return try await AllHeldArticles.perform(
-                .release, ReleaseRequest(note: note), through: daemon)
+                .release, ReleaseRequest(note: note, agent: agent.name), by: agent, through: daemon)
         }
         guard more.isEmpty else {
             let request = BatchReleaseRequest(
-                try ([article] + more).map(daemon.home.articleID), note: note)
+                try ([article] + more).map(daemon.home.articleID), note: note, agent: agent.name)
             return try await daemon.home.ask { try await $0.releaseAll(request) }.print(
                 json: daemon.json)
         }
-        let request = ReleaseRequest(revision: revision, note: note)
+        let request = ReleaseRequest(revision: revision, note: note, agent: agent.name)
         try await daemon.perform(.release, daemon.home.articleID(of: article), request)
     }
 }

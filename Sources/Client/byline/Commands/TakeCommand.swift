@@ -7,9 +7,12 @@ struct TakeCommand: AsyncParsableCommand {
         commandName: "take",
         abstract: "Take an article over from its holder.",
         discussion: """
-            The holder is notified immediately, with your reason. If the holder was active in the \
-            last two minutes, the command asks you to confirm. Without a terminal, it exits with \
-            status 3 instead. --yes skips the prompt.
+            The holder is notified immediately, with your reason. The command asks you to confirm \
+            if the holder was active in the last two minutes, or may have unsaved changes. Without \
+            a terminal, it exits with status 3 instead. --yes skips the prompt.
+
+            The lock ends when you have opened the article and closed it again. To keep it after \
+            that, also run `byline claim`.
 
             If the holder has unsaved changes, the holder's programs first get up to 5 s to save \
             them, unless you pass --now. The command reports whether they did.
@@ -28,7 +31,7 @@ struct TakeCommand: AsyncParsableCommand {
 
     @OptionGroup var argument: ArticleArgument
 
-    @Flag(name: .long, help: "Skip the confirmation prompt, even if the holder may be active.")
+    @Flag(name: .long, help: "Skip the confirmation prompt.")
     var yes = false
 
     @Flag(name: .long, help: "Don't wait for the holder to save.")
@@ -105,10 +108,13 @@ struct TakeCommand: AsyncParsableCommand {
     /// Prompts on standard error, so that standard output contains only the result.
     private static func confirm(_ lock: Lock) throws(Failure) {
         let now = Clock.now()
-        let active =
-            lock.lastActive.map { ". \(lock.holder.editor) was active \(Clock.ago($0, now: now))" }
-            ?? ""
-        let question = "\(Phrases.heldBy(lock, now: now))\(active). Take it over? [y/N]"
+        let facts = [
+            Phrases.heldBy(lock, now: now),
+            lock.lastActive.map { "\(lock.holder.editor) was active \(Clock.ago($0, now: now))" },
+            lock.isUnsaved
+                ? Wording(terminalAbout: lock.article, now: now).unsavedChanges(in: lock) : nil,
+        ]
+        let question = "\(facts.compactMap(\.self).joined(separator: ". ")). Take it over? [y/N]"
         let reply = Prompt.ask(question.withoutControls)?.lowercased()
         guard reply == "y" || reply == "yes" else {
             throw Failure(.other, "not taken over; nothing changed")

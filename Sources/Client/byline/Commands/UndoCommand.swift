@@ -11,6 +11,8 @@ struct UndoCommand: AsyncParsableCommand {
             reports a save, reload the article. If there is nothing to take back, the exit status \
             is 3.
 
+            You get the lock back as it was: with its note, and reserved if you had reserved it.
+
             EXAMPLES
               byline undo
               byline undo budget-2025

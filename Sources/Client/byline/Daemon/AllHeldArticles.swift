@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import BylineClient
 
 /// Implements `--all`: a request applies to each article that this member holds or has claimed.
+/// An agent's request leaves out the user's articles.
 enum AllHeldArticles {
     static let help: ArgumentHelp = "Apply to every article that you hold on this machine."
     /// The most articles of one `BatchRequest`.
@@ -12,10 +13,13 @@ enum AllHeldArticles {
     /// - Throws: ``Failure`` with status 3 if any request is refused. The others still take effect.
     static func perform<Request: ArticleRequest>(
         _ operation: APIOperation<Request, LockAnswer>, _ request: Request,
-        through daemon: DaemonOptions
+        by agent: AgentOption, through daemon: DaemonOptions
     ) async throws {
         let answers = try await daemon.home.ask { client in
-            let articles = try await client.locks().filter(\.holder.isSelf).map(\.article)
+            let articles = try await client.locks().filter {
+                let isAgents = $0.holder.agent != nil || $0.holder.kind == .agent
+                return $0.holder.isSelf && (agent.name == nil || isAgents)
+            }.map(\.article)
             var answers: [LockAnswer] = []
             for start in stride(from: 0, to: articles.count, by: batchSize) {
                 let batch = Array(articles[start...].prefix(batchSize))
@@ -40,7 +44,7 @@ enum AllHeldArticles {
     ) async throws(ClientError) -> [LockAnswer] {
         if let release = request as? ReleaseRequest {
             let batch = try await client.releaseAll(
-                BatchReleaseRequest(articles, note: release.note))
+                BatchReleaseRequest(articles, note: release.note, agent: release.agent))
             if batch.outcome.isSuccess { return batch.answers }
         }
         var answers: [LockAnswer] = []

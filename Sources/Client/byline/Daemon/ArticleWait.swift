@@ -16,9 +16,9 @@ struct ArticleWait: Sendable {
     var hints: ArticleHints?
 
     /// Waits up to `limit` for a pending claim's acks (policy `quorum`) and returns the result.
-    /// Returns `answer` unchanged if it is not pending.
+    /// A nil limit means no limit. Returns `answer` unchanged if it is not pending.
     static func settled(
-        _ answer: LockAnswer, having revision: String?, within limit: Duration,
+        _ answer: LockAnswer, having revision: String?, within limit: Duration?,
         through client: DaemonClient
     ) async throws -> LockAnswer {
         guard answer.outcome == .pending, let article = answer.lock?.article else { return answer }

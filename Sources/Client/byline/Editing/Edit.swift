@@ -12,7 +12,9 @@ extension EditCommand {
         let agent = claim.agent.name
         return try await SessionKeeper(client: client, agent: agent).run {
             session, news, hearing in
-            let wasHeld = (try? await client.lock(of: article))?.holder.isSelf == true
+            // A lock that no program has opened yet becomes this command's own.
+            let before = try? await client.lock(of: article)
+            let wasHeld = before.map { $0.holder.isSelf && !$0.isUnopened } ?? false
             let answer = try await obtain(article, in: session, through: client, wasHeld: wasHeld)
             guard answer.outcome == .held, let lock = answer.lock else {
                 return notObtained(Hints.text(answer), isPending: answer.outcome == .pending)

@@ -27,7 +27,8 @@ struct NextStep {
         // Only a person may leave unsaved changes behind.
         case .unsaved?: isAgent ? [wait] : [wait, takeover]
         case .cutOff?: isAgent ? [wait] : [wait, take("--offline")]
-        case .needsConfirmation?: [ask, take("--yes")]
+        case .needsConfirmation?:
+            [answer.holderGone || answer.lock?.state != .held ? wait : ask, take("--yes")]
         case .agentMustForce?: [wait, take("--force")]
         default: []
         }

@@ -48,8 +48,6 @@ public struct ClaimLayer: Hashable, Sendable {
     var rivalries = Rivalries()
     var overlaps = Overlaps()
     var cutOffTies = CutOffTies()
-    /// The members whose reservations have expired.
-    var longAbsent: Set<MemberID> = []
     /// What this node may have missed while it was away.
     var verification = ClaimVerification()
     /// The latest saves of every article, and the revisions that this member's editor works from.

@@ -14,7 +14,7 @@ extension LockLayer {
     /// Updates the statuses, wait lines and locks from a member's changed keys.
     package mutating func index(_ changed: Set<EntryKey>, of member: MemberID, _ out: inout Outbox)
     {
-        if changed.contains(.status) { indexStatus(of: member) }
+        if changed.contains(.status) { indexStatus(of: member, &out) }
         for case .wish(let article) in changed {
             var waitRequest: WaitEntry?
             if case .wish(let held) = log.replica.entry(member, .wish(article))?.payload.body {

@@ -39,6 +39,7 @@ extension LockLayer {
     package mutating func start(keeping kept: [Claim], _ out: inout Outbox) {
         beginInstance(keeping: kept.sorted { $0.article < $1.article }, &out)
         markLastKnownLocksAnnounced()
+        resumeLifetimes(of: kept)
         mutableClaims.resume(kept, &out)
     }
 
@@ -80,8 +81,8 @@ extension LockLayer {
         if lastAnnounced.markGone(other) { out.add(.notify(.memberGone(other))) }
     }
 
-    /// Lets an editor continue under a new key: claims the articles that the old key held and
-    /// nobody has claimed since, and links the same devices.
+    /// Lets an editor continue under a new key: reserves the articles that the old key had reserved
+    /// and nobody has claimed since, and links the same devices.
     package mutating func applySuccessions(_ out: inout Outbox) {
         // Without a removal, no key has a successor.
         guard !claims.log.peers.membership.facts.roster.removed.isEmpty else { return }
@@ -94,7 +95,9 @@ extension LockLayer {
         if !hasInherited, peers.detector.hasSynced, let left = facts.succession(of: member) {
             hasInherited = true
             out.write([.inherited])
-            for article in left.articles { claim(article, ClaimDetails(), offline: false, &out) }
+            var details = ClaimDetails()
+            details.reserves = !membership.isAgent(member)
+            for article in left.articles { claim(article, details, offline: false, &out) }
             for device in left.devices { setDeviceLink(for: device, true, &out) }
         }
         for device in sessionTable.ownDevices where !roster.includes(device) {
@@ -134,6 +137,7 @@ extension LockLayer {
     package mutating func expireAndRetry(_ out: inout Outbox) {
         // Release the claims of abandoned sessions before pending claims are retried.
         expireSessions(&out)
+        forgetLostLifetimes()
         withdrawFoldersIfUnwatched(&out)
         mutableClaims.retry(&out)
     }

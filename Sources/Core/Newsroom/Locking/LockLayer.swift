@@ -26,6 +26,8 @@ public struct LockLayer: Hashable, Sendable {
     /// The state that was last announced to local subscribers.
     public internal(set) var lastAnnounced = LastAnnounced()
     var giftQuota = GiftQuota()
+    /// The articles whose claims by hand were lost, for as long as they can be taken back.
+    var lostClaimsByHand: Set<ArticleID> = []
 
     package init(on claims: ClaimLayer) {
         self.claims = claims
@@ -73,7 +75,9 @@ public struct LockLayer: Hashable, Sendable {
 
     private mutating func follow(_ event: ClaimEvent) {
         switch event {
-        case .lost(let claim): sessionTable.lose(claim)
+        case .lost(let claim):
+            rememberLifetime(ofLost: claim)
+            sessionTable.lose(claim)
         case .lossSeen(let id): sessionTable.markLossSeen(of: id)
         case .tenureEnded(let article): handovers.trackers[article] = nil
         }

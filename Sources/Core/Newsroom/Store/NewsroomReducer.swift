@@ -176,14 +176,12 @@ extension NewsroomState {
 
     /// Does the housekeeping for claims and their history. It forgets old saves, and checks whether
     /// a second machine uses this member's key. It frees locks that vanished without a release and
-    /// have not come back, ends expired reservations, and compares its history with its peers'. If
-    /// this member's key replaces an older one, it claims the articles that were held under the old
-    /// key.
+    /// have not come back, and compares its history with its peers'. If this member's key replaces
+    /// an older one, it claims the articles that were reserved under the old key.
     private mutating func maintainClaims(_ out: inout Outbox) {
         locking.mutableClaims.expireSaves(&out)
         checkDuplicate(&out)
         locking.mutableClaims.dropVanishedLocks(&out)
-        locking.mutableClaims.expireReservations(&out)
         log.exchangeHistory(&out)
         locking.applySuccessions(&out)
     }

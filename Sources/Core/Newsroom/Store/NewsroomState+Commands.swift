@@ -37,9 +37,9 @@ extension NewsroomState {
         out.request = request
         defer { out.request = nil }
         if let reply = locking.admit(command, &out) { return out.answer(reply) }
-        let claimed = locking.prepare(command, &out)
+        let requested = locking.prepare(command, &out)
         execute(command, &out)
-        locking.endAway(ifHolding: claimed, &out)
+        locking.endAway(ifHoldingOrAwaiting: requested, &out)
     }
 
     private func attributed(_ details: ClaimDetails) -> ClaimDetails {
@@ -55,11 +55,12 @@ extension NewsroomState {
         case .take(let article, let details, let offline, let takeoverMode):
             locking.take(article, attributed(details), offline: offline, takeoverMode, &out)
             locking.setLeases(of: [article], details)
-        case .release(let article, let revision, let note, _):
-            locking.release(article, revision, note: note, &out)
+        case .release(let article, let revision, let note, _, _):
+            locking.release(article, revision, note: note, for: command, &out)
         case .claimAll(let articles, let details, let offline):
             locking.claimAll(articles, attributed(details), offline: offline, &out)
-        case .releaseAll(let articles, let note): locking.releaseAll(articles, note: note, &out)
+        case .releaseAll(let articles, let note, _):
+            locking.releaseAll(articles, note: note, for: command, &out)
         case .reportChanges(let article, let report):
             locking.reportChanges(of: article, report, &out)
         case .setAway(let note):
@@ -72,13 +73,13 @@ extension NewsroomState {
         case .wait(let article, let details, let isLasting):
             locking.wait(for: article, attributed(details), isLasting: isLasting, &out)
         case .unwait(let article, let session): locking.unwait(article, in: session, &out)
-        case .give(let article, let recipient, let note):
+        case .give(let article, let recipient, let note, _):
             locking.give(article, to: recipient, note: note, &out)
         case .ask(let article, let question): locking.ask(article, question, &out)
         case .answer(let article, let asker, let word, let message):
             locking.answer(article, to: asker, word, message, &out)
-        case .openSession(let id, let agent, let isExclusive, let isPage):
-            locking.openSession(id, agent: agent, isExclusive: isExclusive, isPage: isPage, &out)
+        case .openSession(let id, let agent, let isExclusive):
+            locking.openSession(id, agent: agent, isExclusive: isExclusive, &out)
         case .report(let id, let activity): locking.report(activity, of: id, &out)
         case .endSession(let id): locking.endSession(id, &out)
         case .vouch(let other, let isOwn): locking.setDeviceLink(for: other, isOwn, &out)

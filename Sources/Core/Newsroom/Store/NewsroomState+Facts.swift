@@ -111,15 +111,15 @@ extension NewsroomState {
     }
 
     mutating func rekey(_ other: MemberID, _ terms: Invite, _ reason: Text?, _ out: inout Outbox) {
-        let held = locking.claims.lockTable.contests.keys.sorted().filter {
-            locking.claims.lockTable.lock(of: $0)?.member == other
+        let reserved = contests.keys.sorted().filter {
+            heldClaim(of: $0).map { $0.member == other && $0.isReserved } ?? false
         }
         let devices = roster.orderedIDs.filter {
             $0 != other && locking.claims.isSameEditor($0, other)
         }
         let ending = locking.claims.beaten(by: roster.keys(departingWith: other))
         let proposal = membership.rekey(
-            other, terms, reason, articles: held, devices: devices, ending: ending, out.signing)
+            other, terms, reason, articles: reserved, devices: devices, ending: ending, out.signing)
         propose(proposal, &out)
     }
 

@@ -30,6 +30,9 @@ extension NewsroomState {
         locking.waitQueue.waits[article]?.entry
     }
 
+    /// Whether this member has an away note, and so stands behind the others in line.
+    public var isAway: Bool { locking.away(of: member) != nil }
+
     // MARK: Sessions
 
     /// Whether a session is open, or has disconnected and still has claims or waits.
@@ -40,7 +43,7 @@ extension NewsroomState {
         Set(locking.sessionTable.sessions.values.flatMap(\.viewing))
     }
 
-    /// The owners of this member's claim; nil if only the daemon owns it.
+    /// The owners of this member's claim; nil if it has no session and lasts until released.
     public func owners(of article: ArticleID) -> ClaimOwners? {
         locking.sessionTable.claimOwners[article]
     }

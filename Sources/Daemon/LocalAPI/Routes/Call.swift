@@ -11,8 +11,6 @@ public struct Call: Sendable {
     public let article: String
     /// The session id from the path, unvalidated; empty for routes without one.
     public let session: String
-    /// Whether it came through a listener for browsers, and not through the socket.
-    public var isFromPage = false
 
     /// Whether the client has asked for server-sent events.
     package var acceptsStream: Bool {

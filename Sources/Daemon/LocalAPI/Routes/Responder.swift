@@ -71,8 +71,7 @@ struct Responder: Sendable {
         let article = route.path.contains("{article}") ? try article(segment) : ""
         if let failure = request.bodyFailure { throw failure }
         let session = route.path.contains("{session}") ? segment : ""
-        var call = Call(request: request, api: api, article: article, session: session)
-        call.isFromPage = !(gate is SocketGate)
+        let call = Call(request: request, api: api, article: article, session: session)
         try route.answer(call, promise)
     }
 

@@ -26,7 +26,9 @@ extension LocalNewsroom {
             },
             Route(.releaseAll) { _, request in
                 try await performBatch(
-                    .releaseAll(articles(request.articles), note: note(request.note)))
+                    .releaseAll(
+                        articles(request.articles), note: note(request.note),
+                        agent: agent(request.agent)))
             },
             Route(.setAway) { _, request in try await setAway(request) },
         ]
@@ -117,9 +119,11 @@ extension Views {
         let isClaim = if case .claimAll = command { true } else { false }
         func answers(_ items: [BatchItem]) throws(APIError) -> [LockAnswer] {
             try items.map { item throws(APIError) in
+                let details = ClaimDetails(metadata: ClaimMetadata(agent: command.agent))
                 let single: Command =
                     isClaim
-                    ? .claim(item.article, ClaimDetails(), offline: false) : .release(item.article)
+                    ? .claim(item.article, details, offline: false)
+                    : .release(item.article, agent: command.agent)
                 var answer = try answer(to: single, item.reply)
                 answer.article = "\(item.article)"
                 return answer

@@ -12,6 +12,7 @@ extension LocalNewsroom {
         [
             Route(immediate: .claim) { call, request, respond in
                 var details = try details(request, desk: request.desk, title: request.title)
+                details.isUntilOpened = request.untilOpened
                 if request.reserve { try reserve(&details) }
                 perform(
                     .claim(try id(call.article), details, offline: request.offline),
@@ -26,7 +27,7 @@ extension LocalNewsroom {
                     .release(
                         try id(call.article), revision: try revision(request.revision),
                         note: try note(request.note),
-                        session: try exclusiveSession(of: request)),
+                        session: try exclusiveSession(of: request), agent: try agent(request.agent)),
                     respond)
             },
             Route(.check) { call, request in
@@ -70,7 +71,7 @@ extension LocalNewsroom {
         var answer = try await perform(
             .give(
                 try id(article), try await member(called: recipient, as: .recipient),
-                note: try note(request.note)))
+                note: try note(request.note), agent: try agent(request.agent)))
         let others = await node.read { state in
             let people = Views(state: state).people
             let members = people.passedOver(by: recipient.normalFormC).filter { $0 != state.member }
@@ -106,7 +107,6 @@ extension LocalNewsroom {
         }
         details.skipsYield = request.now
         details.takesBack = request.undo
-        details.untilPageCloses = request.untilPageCloses
         let isConfirmed = request.confirmed || request.undo
         let takeoverMode: TakeoverMode =
             request.force ? .forced : isConfirmed ? .confirmed : .asking
@@ -122,8 +122,7 @@ extension LocalNewsroom {
             message: try text("message", request.message, NewsroomLimits.messageBytes),
             within: try span(request.seconds ?? NewsroomAPILimits.askSeconds),
             session: try sessionID(request.session))
-        question.agent = try text("agent", request.agent, NewsroomLimits.agentBytes)
-        question.untilPageCloses = request.untilPageCloses
+        question.agent = try agent(request.agent)
         return try await perform(.ask(try id(article), question))
     }
 

@@ -11,19 +11,17 @@ extension LocalNewsroom {
     var sessionRoutes: [Route] {
         [
             Route(raw: .openSession) { call in
-                try await call.stream {
-                    try await open(call.body(of: .openSession), isPage: call.isFromPage)
-                }
+                try await call.stream { try await open(call.body(of: .openSession)) }
             },
             Route(.reportActivity) { call, request in try await report(call.session, request) },
             Route(.endSession) { call, _ in try await endSession(call.session) },
         ]
     }
 
-    private func open(_ request: SessionRequest, isPage: Bool) async throws(APIError) -> Feed {
+    private func open(_ request: SessionRequest) async throws(APIError) -> Feed {
         let id = try sessionID(request.session) ?? .random
         let cursor = try await open(
-            id, agent: request.agent, isExclusive: request.exclusive, isPage: isPage
+            id, agent: request.agent, isExclusive: request.exclusive
         ) { articles, state in
             events(of: id, with: articles, state)
         }
@@ -33,14 +31,14 @@ extension LocalNewsroom {
     /// Adds a connection to a session. `body` receives the session's articles before any other
     /// action runs, so no event is duplicated or missed.
     func open<Value: Sendable>(
-        _ id: SessionID, agent: String?, isExclusive: Bool? = nil, isPage: Bool = false,
+        _ id: SessionID, agent: String?, isExclusive: Bool? = nil,
         _ body: @escaping @Sendable ([ArticleID], NewsroomState) -> Value
     ) async throws(APIError) -> Value {
-        let agent = try text("agent", agent, NewsroomLimits.agentBytes)
+        let agent = try self.agent(agent)
         let opened: Value?
         do {
             let command = Command.openSession(
-                id, agent: agent, isExclusive: isExclusive, isPage: isPage)
+                id, agent: agent, isExclusive: isExclusive)
             opened = try await ask(command) { reply, state in
                 guard case .session(let articles) = reply else { return nil }
                 return body(articles, state)
@@ -59,11 +57,11 @@ extension LocalNewsroom {
     }
 
     /// Adds a connection to each of these sessions. Returns a function that closes them all.
-    func open(_ names: [String], isPage: Bool) async throws(APIError) -> @Sendable () -> Void {
+    func open(_ names: [String]) async throws(APIError) -> @Sendable () -> Void {
         let sessions = try names.map(sessionID).compactMap(\.self)
         for (place, id) in sessions.enumerated() {
             do {
-                try await open(id, agent: nil, isPage: isPage) { _, _ in }
+                try await open(id, agent: nil) { _, _ in }
             } catch {
                 sessions.prefix(place).forEach(close)
                 throw error

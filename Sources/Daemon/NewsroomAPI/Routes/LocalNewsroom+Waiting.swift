@@ -42,14 +42,15 @@ extension LocalNewsroom {
         let isEntering = !request.acksOnly
         if isEntering { try await open(session, agent: request.agent) { _, _ in } }
         let close = { @Sendable in if isEntering { self.close(session) } }
-        let acquisition = await node.read {
-            Acquisition(
+        let (acquisition, wasAway) = await node.read {
+            let acquisition = Acquisition(
                 of: article, entering: isEntering ? entry : nil, awaiting: question,
                 within: patience, in: $0.locking)
+            return (acquisition, $0.isAway)
         }
         let progress = WaitProgress(newsroom: self, entry: entry, copy: copy, request: acquisition)
         do throws(APIError) {
-            try await progress.begin()
+            try await progress.begin(wasAway: wasAway)
             // A later error only ends the stream. The client gets the error when it retries.
             return Feed(AsyncStream { try? await progress.next() }, onClose: close)
         } catch {
@@ -65,7 +66,7 @@ extension LocalNewsroom {
         var details = try details(request, desk: request.desk, title: request.title)
         details.session = session
         details.waitDeadline = deadline
-        details.untilPageCloses = request.untilPageCloses
+        details.continuesAsk = request.question != nil
         return .wait(try id(article), details, isLasting: request.lasting)
     }
 
@@ -103,13 +104,13 @@ private actor WaitProgress {
     }
 
     /// Requests the article and prepares the first response.
-    func begin() async throws(APIError) { first = try await next() }
+    func begin(wasAway: Bool) async throws(APIError) { first = try await next(wasAway: wasAway) }
 
     /// Returns the next response, or nil after the last one or when the daemon stops.
-    func next() async throws(APIError) -> LockAnswer? {
+    func next(wasAway: Bool = false) async throws(APIError) -> LockAnswer? {
         if let answer = first.take() { return answer }
         var reply: Reply?
-        while !isOver, let update = await nextUpdate(after: reply) {
+        while !isOver, let update = await nextUpdate(after: reply, wasAway: wasAway) {
             request = update.request
             if case .ask(let command) = update.step {
                 reply = try await newsroom.ask(command) { reply, _ in reply }
@@ -123,7 +124,7 @@ private actor WaitProgress {
         return nil
     }
 
-    private func nextUpdate(after reply: Reply?) async -> WaitUpdate? {
+    private func nextUpdate(after reply: Reply?, wasAway: Bool) async -> WaitUpdate? {
         await newsroom.node.first { [request, entry, copy] state in
             var request = request
             guard let step = request.next(after: reply, in: state.locking) else { return nil }
@@ -131,7 +132,7 @@ private actor WaitProgress {
             case .ask: return WaitUpdate(request: request, step: step, answer: nil)
             case .progress(let reply), .end(let reply):
                 let answer = Result { () throws(APIError) in
-                    try Views(state: state).answer(to: entry, reply, having: copy)
+                    try Views(state: state).answer(to: entry, reply, having: copy, wasAway: wasAway)
                 }
                 return WaitUpdate(request: request, step: step, answer: answer)
             }

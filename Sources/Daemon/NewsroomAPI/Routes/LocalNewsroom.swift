@@ -87,7 +87,7 @@ public struct LocalNewsroom: Sendable {
             Route(raw: .events) { call in
                 try await call.stream {
                     let query = try call.eventQuery()
-                    let close = try await open(query.sessions, isPage: call.isFromPage)
+                    let close = try await open(query.sessions)
                     let cursor = await subscribe(query)
                     return Feed(cursor, hasFastHeartbeat: query.wantsHeartbeat, onClose: close)
                 }
@@ -232,12 +232,16 @@ public struct LocalNewsroom: Sendable {
         _ command: Command, having revision: Text? = nil, _ respond: @escaping Route.Respond
     ) {
         node.assumeIsolated { node in
+            let wasAway = node.read(\.isAway)
             node.begin(command) { reply, state in
                 respond(
                     Result { () throws(APIError) in
-                        let reply = try reply.mapError { APIError.internal("\($0)") }.get()
+                        let reply = try reply.mapError {
+                            Views(state: state).error($0, of: command)
+                        }
+                        .get()
                         return try answeringViews(of: state)
-                            .answer(to: command, reply, having: revision)
+                            .answer(to: command, reply, having: revision, wasAway: wasAway)
                     })
             }
         }
@@ -271,7 +275,7 @@ public struct LocalNewsroom: Sendable {
                 desk: try text("desk", desk, VocabularyLimits.deskBytes),
                 title: try text("title", title, NewsroomLimits.titleBytes),
                 note: try note(request.note),
-                agent: try text("agent", request.agent, NewsroomLimits.agentBytes)),
+                agent: try agent(request.agent)),
             session: try sessionID(request.session))
         details.revision = try revision(request.revision)
         guard request.above ?? 0 <= LamportStamp.max.value else {
@@ -327,6 +331,10 @@ public struct LocalNewsroom: Sendable {
                 field: field)
         }
         return claim
+    }
+
+    func agent(_ name: String?) throws(APIError) -> Text? {
+        try text("agent", name, NewsroomLimits.agentBytes)
     }
 
     func revision(_ name: String?) throws(APIError) -> Text? {

@@ -5,16 +5,21 @@ internal import Replication
 
 /// Converts the core's replies to commands into API responses. ``Wording`` makes their texts.
 extension Views {
-    /// - Parameter revision: The revision that the caller's copy is based on.
+    /// - Parameters:
+    ///   - revision: The revision that the caller's copy is based on.
+    ///   - wasAway: Whether the user had an away note before the command.
     func answer(
-        to command: Command, _ reply: Reply, having revision: Text? = nil
+        to command: Command, _ reply: Reply, having revision: Text? = nil, wasAway: Bool = false
     ) throws(APIError) -> LockAnswer {
         let id = command.requirements.article
         var facts = AnswerFacts()
         facts.request = AnswerFacts.Request(command)
         facts.isWithheld = isWithheld
+        facts.isByAgent = state.locking.isByAgent(command)
+        facts.hasEndedAwayNote = wasAway && !state.isAway
+        facts.unheardReservation = unheardReservation(after: command, reply)
         var answer = try fields(of: reply, to: command, &facts)
-        if answer.refusal == .heldByOther || answer.refusal == .unsaved
+        if [.heldByOther, .unsaved, .needsConfirmation].contains(answer.refusal)
             || answer.outcome.isOpen && answer.place != nil
         {
             facts.absence = id.flatMap(absence(ofHolderOf:))
@@ -23,13 +28,19 @@ extension Views {
         let article = id?.description ?? "the article"
         let terminal = terminalWording(about: article)
         let editor = wording(about: article)
+        let isClaimed = answer.outcome == .held || answer.outcome == .pending
+        func allWarnings(in words: Wording) -> [String] {
+            let others =
+                isClaimed ? id.map { warnings(about: $0, having: revision, in: words) } : nil
+            return [facts.unheardReservation.map(words.text(of:))].compactMap(\.self)
+                + (others ?? [])
+        }
         var advice: [String] = []
-        if let id, answer.outcome == .held || answer.outcome == .pending {
-            let warnings = warnings(about: id, having: revision, in: terminal)
-            if !warnings.isEmpty {
-                answer.warning = warnings.joined(separator: "; also, ").withoutControls
-                advice = self.warnings(about: id, having: revision, in: editor)
-            }
+        if case let warnings = allWarnings(in: terminal), !warnings.isEmpty {
+            answer.warning = warnings.joined(separator: "; also, ").withoutControls
+            advice = allWarnings(in: editor)
+        }
+        if let id, isClaimed {
             let similar = colleaguesClaims(similarTo: id).map { "\($0.article)" }
             if !similar.isEmpty { answer.similarLocks = similar }
         }
@@ -78,6 +89,8 @@ extension Views {
             return LockAnswer(.refused, "", lock: lock(claim), refusal: word)
         case .waiting(_, let place):
             facts.doubt = id.flatMap(state.locking.lockBeyondSplit).map(offlineRefusal)
+            // The command may also have ended an away note, which changes the order.
+            let place = id.flatMap { state.locking.place(of: state.member, for: $0) } ?? place
             return LockAnswer(.waiting, "", lock: lock(for: command), place: place)
         case .asked(let claim): return asked(claim)
         case .heard(let heard):

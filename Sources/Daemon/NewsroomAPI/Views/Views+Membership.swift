@@ -87,12 +87,16 @@ extension Views {
                 + "admin\(recoveredVoters)"
         case .removal, .rekeying, .departure:
             let held = state.locking.presence.first { $0.member.id == id }?.editing ?? []
-            let fate =
-                change == .rekeying
-                ? "the new machine gets these articles back, unless a colleague claims them first"
-                : "released immediately"
-            var locks =
-                held.isEmpty ? "" : "; \(fate): \(Self.list(held.map(\.description), "articles"))"
+            let kept = held.filter {
+                change == .rekeying && state.heldClaim(of: $0)?.isReserved == true
+            }
+            func list(_ fate: String, _ articles: [ArticleID]) -> String {
+                articles.isEmpty
+                    ? "" : "; \(fate): \(Self.list(articles.map(\.description), "articles"))"
+            }
+            var locks = list("released immediately", held.filter { !kept.contains($0) })
+            locks += list("reserved again on the new machine", kept)
+            if !kept.isEmpty { locks += "; \(Self.limitsOfRekey)" }
             let guests = state.roster.seats(of: id).map { holder($0).editor }
             if !guests.isEmpty { locks += "; its seats go too: \(Self.list(guests, "guests"))" }
             if change == .rekeying {
@@ -105,6 +109,10 @@ extension Views {
                 + "again only with a new code\(locks)"
         }
     }
+
+    private static let limitsOfRekey =
+        "reserved articles lose their headlines and notes, and a colleague can claim them until "
+        + "the new machine has joined"
 
     /// Describes the majority after a member is removed, such as "a majority would then be 3 of 4
     /// members", or warns that none would remain. Returns nil if no majority changes.
@@ -164,7 +172,8 @@ extension Views {
                 + blocked
         case .rekeying:
             return "the key of \(who) is revoked; give the code to its editor in person, "
-                + "because anyone who has the code can take their place\(blocked)"
+                + "because anyone who has the code can take their place; only reserved articles "
+                + "pass to the new machine; \(Self.limitsOfRekey)\(blocked)"
         case .departure:
             return "you left the newsroom; keep this daemon running until it has notified a "
                 + "colleague's daemon"

@@ -123,10 +123,12 @@ final class Views: Sendable {
         lock.changes = state.locking.changes(under: claim).map { changes($0, of: claim.member) }
         lock.handover = state.locking.handover(before: claim).map(report)
         lock.away = away(claim.member)
-        if claim.member == state.member, state.owners(of: claim.article)?.isLasting ?? true {
-            lock.lasting = true
+        if claim.member == state.member {
+            let lifetime = state.locking.lifetime(of: claim)
+            if lifetime != .whileOpen { lock.lasting = true }
+            if lifetime == .untilOpened { lock.untilOpened = true }
         }
-        if state.locking.claims.isReserved(claim) { lock.reserved = true }
+        if claim.isReserved { lock.reserved = true }
         lock.opaqueContext = claim.context.map { OpaqueContext(JSONText(checked: $0)) }
         return lock
     }

@@ -105,7 +105,7 @@ struct BootReader {
 
     private func claimOwners() throws -> [ArticleID: ClaimOwners] {
         var owners: [ArticleID: ClaimOwners] = [:]
-        for cells in try rows("own_claims", "WHERE sessions <> ''") {
+        for cells in try rows("own_claims", "WHERE sessions <> '' OR lasting = 0") {
             let ids = try cells.string("sessions").split(separator: " ")
             let sessions = ids.compactMap { SessionID(String($0)) }
             guard sessions.count == ids.count else { throw cells.damage("sessions") }

@@ -53,7 +53,7 @@ public enum ClaimCodec {
             $0.releasedAt = claim.releasedAt?.millisecondsSinceEpoch ?? 0
             $0.cutOff = claim.wasCutOff
             $0.byHand = claim.isByHand
-            $0.reserved = claim.isReserved
+            $0.reserved = claim.isReserved || claim.wasReserved
             if let tenure = claim.tenure {
                 $0.tenure.term = tenure.term.number
                 $0.tenure.lamport = tenure.lamport.value
@@ -104,7 +104,8 @@ public enum ClaimCodec {
         }
         if field.cutOff { claim.wasCutOff = true }
         if field.byHand { claim.isByHand = true }
-        if field.reserved, !field.released { claim.isReserved = true }
+        claim.isReserved = field.reserved && !field.released
+        claim.wasReserved = field.reserved && field.released
         if field.hasTenure { claim.tenure = try? tenure(of: field) }
         if field.released, field.releasedAt != 0 {
             claim.releasedAt = WallTime(millisecondsSinceEpoch: field.releasedAt)

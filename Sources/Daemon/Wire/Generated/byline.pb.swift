@@ -722,7 +722,8 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
     set {_uniqueStorage()._byHand = newValue}
   }
 
-  /// The lock stays while its author is gone. `by_hand` is then set too.
+  /// The lock stays while its author is gone. `by_hand` is then set too. In a release, it only says
+  /// that the lock was reserved.
   var reserved: Bool {
     get {_storage._reserved}
     set {_uniqueStorage()._reserved = newValue}
@@ -1458,7 +1459,7 @@ nonisolated struct Byline_V1_Succession: Sendable {
   /// The old key.
   var member: Data = Data()
 
-  /// The articles that the old key held.
+  /// The articles that the old key had reserved.
   var articles: [String] = []
 
   /// The editor's other machines.

@@ -23,23 +23,26 @@ extension DocumentRunner {
         case .broadcast(let message): _ = try? await client.emit(ChangeMessage.actionType, message)
         case .reportActivity:
             if let link { try? await client.report(ActivityRequest(state: .active), in: link.id) }
-        case .moveClaim(let lock, let new):
-            let request = LockRequest {
-                $0.desk = lock.desk
-                $0.title = lock.title
-                $0.note = lock.note
-                $0.agent = lock.holder.agent
-                $0.reserve = lock.isReserved
-            }
-            guard let answer = try? await client.perform(.claim, new, request),
-                answer.outcome != .refused
-            else { return nil }
-            _ = try? await client.perform(.release, article)
+        case .moveClaim(let lock, let new): await move(lock, to: new)
         case .leaseLock(let context): await leaseLock(context: context)
         case .endLease: _ = try? await client.endSession(leaseSession)
         default: break
         }
         return nil
+    }
+
+    /// Claims a renamed file's new name with the same lifetime, and releases the old one.
+    private nonisolated(nonsending) func move(_ lock: Lock, to new: String) async {
+        var request = LockRequest(
+            desk: lock.desk, title: lock.title, note: lock.note, agent: lock.holder.agent,
+            reserve: lock.isReserved, untilOpened: lock.isUnopened)
+        var answer = try? await client.perform(.claim, new, request)
+        if answer == nil, exchange(&request.reserve, with: false) {
+            // On a full disk, a reservation takes effect although it is answered with an error.
+            answer = try? await client.perform(.claim, new, request)
+        }
+        guard let answer, answer.outcome != .refused else { return }
+        _ = try? await client.perform(.release, article)
     }
 
     private nonisolated(nonsending) func answer(to request: Request) async -> Observation {
@@ -80,8 +83,9 @@ extension DocumentRunner {
         case .check(let claim, let revision):
             let body = CheckRequest(claim: claim, revision: revision)
             return .checked(try await client.check(article, body).outcome)
-        case .claim(let context, let isExplicit):
-            let body = LockRequest(session: session, confirmed: isExplicit, context: context)
+        case .claim(let context, let isExplicit, let isOpen):
+            let body = LockRequest(
+                session: session, confirmed: isExplicit, context: context, untilOpened: !isOpen)
             let answer = try await client.perform(.claim, article, body)
             if answer.outcome == .held { services.log("holding \(article)") }
             return .answered(answer)
@@ -98,11 +102,10 @@ extension DocumentRunner {
         case .changes(let changes, let cannotSave):
             let body = ChangesRequest(changes: changes, session: session, cannotSave: cannotSave)
             return .answered(try await client.reportChanges(article, body))
-        case .endSession(let releases):
+        case .endSession:
             guard let link = takeLink() else { return .answered(nil) }
             // If the daemon is away, it ends the session by itself.
             if try await !client.endSession(link.id).isEmpty { services.log("closed \(article)") }
-            if releases { _ = try await client.perform(.release, article) }
             return .answered(nil)
         }
     }

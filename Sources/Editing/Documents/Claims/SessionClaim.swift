@@ -40,6 +40,8 @@ package struct SessionClaim: Sendable {
         /// Whether the session should share a lock that this machine already holds, such as a
         /// manual claim.
         var joins = false
+        /// False if the claim only serves to record a save, and so does not count as opening.
+        var isOpen = true
         /// False if the program's saves are blocked, so that there is no reason to claim.
         var mayClaim = true
         /// Whether the program reports its own saves, which the lock's context must show.
@@ -143,13 +145,13 @@ extension TrackedFile {
         emit(.openSession)
     }
 
-    mutating func endSession(releases: Bool = false) -> Progress {
+    mutating func endSession() -> Progress {
         claim.endedTenure = claim.held?.since ?? claim.endedTenure
         claim.drop()
         claim.session = .none
         claim.hold = .none
         claim.end(.lapsed)
-        return send(.endSession(releases: releases))
+        return send(.endSession)
     }
 
     /// Claims the article if the open programs need it, and reports their saves and changes.
@@ -159,7 +161,10 @@ extension TrackedFile {
             openSession()
             scanAgain(within: DocumentLimits.retry)
             if claim.session == .open, claim.nextClaim <= now.monotonic {
-                return send(.claim(context: demand.context, isExplicit: claim.intent == .explicit))
+                return send(
+                    .claim(
+                        context: demand.context, isExplicit: claim.intent == .explicit,
+                        isOpen: demand.isOpen))
             }
         } else {
             claim.failure = nil

@@ -40,7 +40,7 @@ package enum Effect: Hashable, Sendable {
     /// Notifies the colleagues' watchers of a change that ignored the lock.
     case broadcast(ChangeMessage)
     case reportActivity
-    /// After a rename, moves a manual claim: claims the new article, and releases this one.
+    /// After a rename, moves a lock that no session ends: claims the new article, and releases this one.
     case moveClaim(Lock, to: String)
     case alert(Alert)
     /// Grants or refuses an agent's request to write.
@@ -55,14 +55,12 @@ package enum Effect: Hashable, Sendable {
 package enum Request: Hashable, Sendable {
     case lookUp
     case check(claim: String, revision: String?)
-    case claim(context: JSONValue?, isExplicit: Bool)
+    case claim(context: JSONValue?, isExplicit: Bool, isOpen: Bool = true)
     /// Records a save: under the claim that it names, or else under the session's lock.
     case save(Save, remaining: ChangeState?)
     case changes(ChangeState, cannotSave: Bool)
     /// Ends the document's session with the daemon.
-    ///
-    /// - Parameter releases: also end a claim that would outlast the session.
-    case endSession(releases: Bool)
+    case endSession
 }
 
 package enum KeptText: Hashable, Sendable {

@@ -66,9 +66,15 @@ package struct Buffer: DocumentRole {
     }
 
     private var demand: SessionClaim.Demand {
-        SessionClaim.Demand(
-            changes: changes, context: context, joins: file.claim.isWaiting && file.isEditorsOwn,
-            reportsSaves: true)
+        SessionClaim.Demand(changes: changes, context: context, joins: joins, reportsSaves: true)
+    }
+
+    /// Whether the buffer shares the user's lock before the user has typed, so that closing it ends
+    /// the lock. An outdated buffer does not, because the user may close it to open the new text.
+    private var joins: Bool {
+        guard file.isEditorsOwn else { return false }
+        let isCurrent = file.history.isCurrent && file.missingSave == nil && !isBehindFile
+        return file.claim.isWaiting || lock?.isUnopened == true && isCurrent && !isClosed
     }
 
     // MARK: Observations

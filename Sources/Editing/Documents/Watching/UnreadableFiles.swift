@@ -140,7 +140,7 @@ extension WatcherRole {
             let lock = file.history.records?.lock, lock.isEditorsOwn, lock.state == .held
         else { return .done }
         // After a manual claim, a program unknown to the watcher may still be saving.
-        if lock.isLasting, !watchedLock.isFromColleague { return .done }
+        if lock.isLasting { return .done }
         return file.ask(.lastSave, .read(isIdle: true))
     }
 

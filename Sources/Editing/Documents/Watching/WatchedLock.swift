@@ -39,16 +39,12 @@ struct WatchedLock: Sendable {
     /// This editor's claim at the last scan.
     private(set) var lastOwnClaim: String?
     private var wasInLine = false
-    private var wasOpenWithoutLock = false
     /// The session stays open until this time, for a notification's buttons or a place in line.
     private var buttonsUntil = Duration.zero
-    /// When an article that the editor has waited for is released, unless she opens it first.
-    private var reservedUntil: Duration?
+    /// When the session ends if the user has waited for the article, and has not opened it.
+    private var opensBy: Duration?
 
     var isFromColleague: Bool { if case .received = tenure { true } else { false } }
-
-    /// Whether closing the document releases the lock. A manual claim of a free article stays.
-    var endsWithDocument: Bool { wasOpenWithoutLock || isFromColleague }
 
     /// Updates ``tenure`` from the current lock, and returns its previous value.
     mutating func follow(_ lock: Lock?) -> Tenure {
@@ -66,23 +62,19 @@ struct WatchedLock: Sendable {
 
     mutating func setLastOwnClaim(_ claim: String?) { lastOwnClaim = claim }
 
-    mutating func markOpenWithoutLock() { wasOpenWithoutLock = true }
-
     mutating func offerButtons(at now: Duration) { buttonsUntil = now + DocumentLimits.buttons }
 
-    mutating func restartReservation() { reservedUntil = nil }
+    mutating func restartTimeToOpen() { opensBy = nil }
 
     mutating func endSession() {
-        wasOpenWithoutLock = false
-        reservedUntil = nil
+        opensBy = nil
         buttonsUntil = .zero
     }
 
     /// Returns whether the session is still needed with no document open: to wait in line, to
-    /// reserve an article after waiting, or to serve a notification's buttons.
+    /// keep an article after waiting, or to serve a notification's buttons.
     mutating func keepsSession(under lock: Lock?, endedTenure: Timestamp?, at now: Duration) -> Bool
     {
-        wasOpenWithoutLock = false
         guard let own = lock, own.holder.isSelf, own.since != endedTenure else {
             // Keep the session while in line: the article is briefly free before this member gets
             // it.
@@ -91,8 +83,8 @@ struct WatchedLock: Sendable {
             }
             return now < buttonsUntil
         }
-        let end = reservedUntil ?? now + DocumentLimits.reservation
-        reservedUntil = end
+        let end = opensBy ?? now + DocumentLimits.timeToOpen
+        opensBy = end
         return now < end
     }
 }

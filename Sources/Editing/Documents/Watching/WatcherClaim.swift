@@ -22,7 +22,7 @@ extension WatcherRole {
         let states = own.programs.map { $0.changes(at: now.monotonic) }
         var demand = SessionClaim.Demand(
             changes: [.unsaved, .possiblyUnsaved].first(where: states.contains) ?? .unchanged,
-            joins: isOpen)
+            joins: isOpen, isOpen: isOpen)
         // While a save is in progress, keep reporting the previous state: the save is not recorded
         // yet.
         if !isSettled, !demand.changes.isUnsaved, let reported = file.claim.reported {
@@ -34,12 +34,11 @@ extension WatcherRole {
         }
         let maySave = own.mayResume || !own.programs.contains(where: \.isBlocked)
         demand.mayClaim = isOpen && maySave
-        if articleView.colleaguesLock != nil, !file.claim.isHeld {
-            watchedLock.markOpenWithoutLock()
-            // An editor who is only reading must not get the lock when the colleague releases it.
-            if demand.changes != .unsaved { file.setClaimNeeded(false) }
+        // An editor who is only reading must not get the lock when the colleague releases it.
+        if articleView.colleaguesLock != nil, !file.claim.isHeld, demand.changes != .unsaved {
+            file.setClaimNeeded(false)
         }
-        watchedLock.restartReservation()
+        watchedLock.restartTimeToOpen()
         guard file.hold(demand) == .done else { return .waiting }
         // Do not warn of a failed claim if the editor has since got the lock by other means.
         let isProtected = file.isEditorsOwn && lock?.state == .held
@@ -68,20 +67,13 @@ extension WatcherRole {
         {
             return .done
         }
-        var releases = false
-        if file.claim.isHeld, articleView.isLive {
-            if !own.programs.contains(where: \.hasCrashed), file.report(.unchanged) == .waiting {
-                return .waiting
-            }
-            if watchedLock.endsWithDocument {
-                guard file.lookUp() == .done else { return .waiting }
-                if let current = file.history.records?.lock {
-                    releases = current.isLasting && !current.isReserved
-                }
-            }
+        if file.claim.isHeld, articleView.isLive, !own.programs.contains(where: \.hasCrashed),
+            file.report(.unchanged) == .waiting
+        {
+            return .waiting
         }
         watchedLock.endSession()
-        return file.endSession(releases: releases)
+        return file.endSession()
     }
 
     mutating func abandon() {

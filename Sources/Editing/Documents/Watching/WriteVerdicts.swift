@@ -172,7 +172,7 @@ extension WatcherRole {
         let ownClaim = claimOfSave(change, isByProgram: isByProgram)
         if ownClaim != nil {
             alerts.forgetChanges()
-            watchedLock.restartReservation()
+            watchedLock.restartTimeToOpen()
         }
         file.queueSave(
             of: revision, from: base, under: ownClaim, isKept: isKept, isByProgram: isByProgram)

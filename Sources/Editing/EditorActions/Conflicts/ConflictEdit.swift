@@ -118,7 +118,9 @@ package struct ConflictEdit {
     private func claim() async throws {
         let client = conflict.client
         try conflict.view.checkWindows(under: await client.lock(of: file.article))
-        var answer = try await client.perform(.claim, file.article, LockRequest(session: session))
+        // A merge does not count as opening: the user may have taken the article over to edit it.
+        let claim = LockRequest(session: session, untilOpened: true)
+        var answer = try await client.perform(.claim, file.article, claim)
         if answer.outcome == .pending {
             let request = WaitRequest(
                 seconds: ActionLimits.ackSeconds, session: session, acksOnly: true)

@@ -27,11 +27,11 @@ import Testing
         try await grace.byline("unsaved \(budget)")
         try await machines[5].byline("claim Articles/world/東京の予算.md")
         try await ada.byline("claim \(report)")
-        try await maria.byline("away 'at the dentist, back at 14:00'")
         _ = try await maria.request { [report] in
             try await $0.perform(
                 .ask, report, AskRequest(message: "two minutes for the caption"))
         }
+        try await maria.byline("away 'at the dentist, back at 14:00'")
         await office.advance(by: .seconds(2))
     }
 

@@ -33,6 +33,36 @@ import Testing
         #expect(locks.output.contains("you (linter)"))
     }
 
+    @Test func `take asks before it leaves an offline colleague's unsaved changes behind`()
+        async throws
+    {
+        let (ada, grace) = try await TestOffice.pair()
+        try await grace.byline("unsaved mayor")
+        await ada.world.advance(by: .seconds(1))
+        await grace.crash()
+        await ada.world.advance(by: .seconds(30))
+        let refused = try await ada.command("take", "mayor")
+        #expect(refused.status == 3 && refused.errors.contains("has unsaved changes in mayor"))
+        #expect(!refused.errors.contains("working") && !refused.errors.contains("byline ask"))
+        try await ada.byline("take mayor --yes")
+    }
+
+    @Test func `an agent's release of all articles leaves the user's locks`() async throws {
+        let (ada, grace) = try await TestOffice.pair()
+        try await ada.byline("claim derby --reserve")
+        try await ada.byline("claim budget --agent linter")
+        try await ada.byline("release derby --agent linter", exits: 3, saying: "an agent cannot")
+        try await ada.byline("release --all --agent linter")
+        await ada.world.advance(by: .seconds(1))
+        #expect(try await grace.client.locks().map(\.article) == ["derby", "mayor"])
+    }
+
+    @Test func `asking ends an away note, and the answer says so`() async throws {
+        let (ada, _) = try await TestOffice.pair()
+        try await ada.byline("away lunch")
+        try await ada.byline("ask mayor", saying: "away note has ended")
+    }
+
     @Test func `a claim warns if its revision is not the last one saved`()
         async throws
     {

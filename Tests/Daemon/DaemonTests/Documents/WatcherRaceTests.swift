@@ -65,6 +65,16 @@ import Testing
         #expect(locks.map(\.reserved) == [reserves ? true : nil])
     }
 
+    @Test func `a file that is renamed before it is opened keeps its lifetime`() async throws {
+        let desk = try await TestDesk(office.ada, .copy)
+        _ = try await office.ada.client.perform(.take, story)
+        await office.watch(desk)
+        try desk.sh("mv story.md lead.md")
+        await office.watch(desk)
+        let locks = try await office.ada.client.locks()
+        #expect(locks.map(\.article) == ["Articles/lead.md"] && locks[0].untilOpened == true)
+    }
+
     @Test func `polling does not take a new file for the one that was deleted`() async throws {
         let desk = try await TestDesk(office.ada, .copy, polls: true)
         try await office.ada.claim(story)

@@ -39,7 +39,7 @@ import Vocabulary
         try await grace.byline(
             "claim story", exits: 3, saying: "has unsaved changes in story on host-1 since")
         #expect(try await wait.says("has unsaved changes in story"))
-        try await grace.byline("take story", saying: "remain on host-1")
+        try await grace.byline("take story --yes", saying: "remain on host-1")
         try await grace.byline("saved story --revision 9")
         await ada.wake(isAnnounced: false)
         await ada.plugIn(isNoticed: false)

@@ -57,13 +57,13 @@ import Testing
         async throws
     {
         let copy = try await copyOfGrace()
-        try await grace.hold("story")
+        try await grace.byline("claim story --reserve")
         try await copy.start()
         try await office.advance(until: "Ada hears of the copy", within: .seconds(8)) {
             try await ada.warns("the key of Grace")
         }
         try await ada.byline(
-            "rekey Grace", exits: 1, saying: "a colleague claims them first: story")
+            "rekey Grace", exits: 1, saying: "reserved again on the new machine: story")
         let output = try await ada.byline("rekey Grace --yes --reason copied")
         for machine in [grace, copy] {
             try await office.advance(until: "\(machine.device) is told", within: .seconds(5)) {

@@ -89,11 +89,49 @@ extension Office {
         }
     }
 
-    func checkLocksAtRest() {
+    /// Records the tenures in which a program has shown the article for three seconds.
+    func recordOpenings() {
+        for machine in machines {
+            guard let lock = machine.lock(of: machine.program?.name ?? Directory.article),
+                lock.isEditorsOwn, lock.state == .held, isVisiblyOpen(under: lock, on: machine)
+            else {
+                machine.opening = nil
+                continue
+            }
+            if machine.opening?.tenure != lock.since { machine.opening = (lock.since, now) }
+            if let opening = machine.opening, now - opening.since >= .seconds(3) {
+                machine.openedTenure = lock.since
+            }
+        }
+    }
+
+    /// Whether Byline can see the editor's program. An outdated buffer does not count, because the
+    /// editor may close it in order to open the current text.
+    private func isVisiblyOpen(under lock: Lock, on machine: Machine) -> Bool {
+        guard let program = machine.program, machine.isAwake, machine.hasFolder else {
+            return false
+        }
+        switch program.kind {
+        case .unmarked, .emacs: return false
+        case .vim, .nano, .libreOffice: return machine.watcher != nil && program.hasMarker
+        case .neovim, .window:
+            let last = lock.lastRevision.flatMap { Texts.text(of: $0.revision) } ?? program.text
+            return program.server != nil && last == program.text
+                && machine.directory.text(of: program.name) == program.text
+        }
+    }
+
+    /// Checks the chosen locks after every program has closed. A lock may stay only if its editor
+    /// has claimed or reserved it, or has not opened it since getting it.
+    func checkLocksAtRest(where isChosen: (Lock) -> Bool) {
+        let wasReserved = machines.contains { $0.acts.contains(.reserve) }
         for machine in machines {
             for name in [Directory.article, Directory.moved] {
-                guard let lock = machine.lock(of: name), lock.holder.isSelf, lock.lasting != true
+                guard let lock = machine.lock(of: name), lock.holder.isSelf, isChosen(lock)
                 else { continue }
+                let isWanted = machine.acts.contains(.wait) || wasReserved && lock.isReserved
+                let isUnopened = machine.hasTaken && machine.openedTenure != lock.since
+                guard lock.lasting != true || !isWanted && !isUnopened else { continue }
                 fail(.noGhostLock, "\(machine.index) still holds \(name), although all is closed")
             }
         }

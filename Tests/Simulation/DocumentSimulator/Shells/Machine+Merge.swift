@@ -17,7 +17,9 @@ extension Machine {
         office.checkBase(of: rival, in: view, on: self)
         let session = SessionID(high: 0, low: UInt64(office.nextNumber()))
         send(.openSession(session))
-        send(.claim(article, ClaimDetails(session: session), offline: false)) { [self] _, answer in
+        var details = ClaimDetails(session: session)
+        details.isUntilOpened = true
+        send(.claim(article, details, offline: false)) { [self] _, answer in
             defer { send(.endSession(session)) }
             guard answer?.outcome == .held, let result = write(merging: rival, in: view) else {
                 return

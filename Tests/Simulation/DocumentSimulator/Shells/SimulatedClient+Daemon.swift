@@ -15,10 +15,11 @@ extension SimulatedClient {
             office.record.messages.append(message)
             let payload = Array("\(office.record.messages.count - 1)".utf8)
             if let type = Self.text(ChangeMessage.actionType) { machine.send(.emit(type, payload)) }
-        case .moveClaim(_, let new):
-            if let new = try? ArticleID(new) {
-                machine.send(.claim(new, ClaimDetails(), offline: false))
-            }
+        case .moveClaim(let lock, let new):
+            var details = ClaimDetails()
+            details.reserves = lock.isReserved
+            details.isUntilOpened = lock.isUnopened
+            if let new = try? ArticleID(new) { machine.send(.claim(new, details, offline: false)) }
             machine.send(.release(article))
         case .leaseLock(let context): return lease(article, context: context, then: reply)
         case .endLease: machine.send(.endSession(Self.leaseSession))
@@ -82,9 +83,10 @@ extension SimulatedClient {
                 return reply(.checked(.unverified))
             }
             reply(.checked(.current))
-        case .claim(let context, let isExplicit):
+        case .claim(let context, let isExplicit, let isOpen):
             var details = ClaimDetails(session: session)
             details.isExplicit = isExplicit
+            details.isUntilOpened = !isOpen
             details.context = context.flatMap { try? Array(APICoding.encode($0)) }
             send(.claim(article, details, offline: false))
         case .save(let save, let remaining):
@@ -104,10 +106,9 @@ extension SimulatedClient {
         case .endSession where office.bug == .noGhostLock:
             machine.send(.openSession(session))
             reply(.answered(nil))
-        case .endSession(let releases):
+        case .endSession:
             machine.send(.endSession(session)) { _, _ in reply(.answered(nil)) }
             closeConnection()
-            if releases { machine.send(.release(article)) }
         }
     }
 

@@ -70,17 +70,19 @@ extension Machine {
 
     private func reserve() {
         guard let article = try? ArticleID(Directory.article) else { return }
+        hasTaken = true
         var details = ClaimDetails()
         details.reserves = true
         send(.claim(article, details, offline: false))
     }
 
+    /// Plays `byline claim --wait`, or the board's *Wait* and *Ask*.
     private func joinLine(isAsking: Bool) {
         guard let article = try? ArticleID(Directory.article),
             lock(of: Directory.article)?.holder.isSelf == false
         else { return }
         hasTaken = true
-        send(.wait(article, ClaimDetails(), isLasting: true))
+        send(.wait(article, ClaimDetails(), isLasting: !isAsking))
         if isAsking {
             send(.ask(article, AskParameters(message: nil, within: .seconds(30), session: nil)))
         }

@@ -15,8 +15,12 @@ final class Machine {
     var isAsleep = false
     var isAtHome = false
     var isOn = true
-    /// Whether she has taken the article by hand, so that its lock may outlast her program.
+    /// Whether the editor has requested the article outside a program, or was given it.
     var hasTaken = false
+    /// The start of the last tenure in which Byline could see that the editor had the article open.
+    var openedTenure: Timestamp?
+    /// Since when Byline can see that, under the tenure that began at `tenure`.
+    var opening: (tenure: Timestamp, since: Duration)?
     var program: SimulatedProgram?
     var watcher: SimulatedWatcher?
     var agent: SimulatedAgent?

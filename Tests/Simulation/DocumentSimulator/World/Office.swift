@@ -35,7 +35,10 @@ final class Office {
             Machine($0, in: self, directory: scenario.storage.isCopy ? Directory() : server)
         }
         newsroom.onAnnouncement = { [unowned self] in machines[$0].hear($1, ProgramView($2)) }
-        every(.milliseconds(500)) { [unowned self] in checkWriters() }
+        every(.milliseconds(500)) { [unowned self] in
+            checkWriters()
+            recordOpenings()
+        }
         guard scenario.storage == .syncthing else { return }
         let pause = Duration.milliseconds(Int.random(in: 1_000...10_000, using: &random))
         every(pause) { [unowned self] in syncthing() }
@@ -122,13 +125,14 @@ final class Office {
         }
         for machine in machines { machine.leaveLine() }
         run(.seconds(6))
+        checkLocksAtRest { $0.lasting == true }
         for machine in machines where machine.hasTaken { machine.perform(.release) }
         for machine in machines + machines where scenario.storage == .git {
             machine.perform(.pull)
             run(.seconds(1))
         }
         run(.seconds(45))
-        checkLocksAtRest()
+        checkLocksAtRest { _ in true }
         checkTextsAtRest()
         checkMarkerlessSavesAtRest()
         resolveConflictsAtRest()

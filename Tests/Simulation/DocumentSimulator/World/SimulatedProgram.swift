@@ -100,7 +100,7 @@ final class SimulatedProgram {
     /// Whether it is Vim, and has a swap file open that a colleague has deleted or replaced.
     var hasLostSwapFile: Bool { kind == .vim && hasWrittenMarker && !hasMarker }
 
-    private var hasMarker: Bool { machine.directory.files[markerName]?.marker?.program == id }
+    var hasMarker: Bool { machine.directory.files[markerName]?.marker?.program == id }
 
     var isBlocked: Bool {
         if case .replaced = machine.directory.files[markerName]?.marker?.state {

@@ -18,7 +18,7 @@ final class Exclusivity: Checker {
         guard case .reduced(let host, let action, let effects) = observation,
             simulation.changedHost != nil, let state = host.process?.state
         else { return }
-        if case .command(_, .openSession(let id, _, true?, _)) = action { exclusive.insert(id) }
+        if case .command(_, .openSession(let id, _, true?)) = action { exclusive.insert(id) }
         let failure =
             sharedClaim(state) ?? sharedWait(state, before: waits[host.index] ?? [:])
             ?? foreignEffect(action, effects, state, before: owners[host.index] ?? [:])
@@ -34,7 +34,7 @@ final class Exclusivity: Checker {
 
     private func sharedClaim(_ state: NewsroomState) -> String? {
         let shared = state.locking.sessionTable.claimOwners.filter { _, owners in
-            (owners.isLasting || owners.sessions.count > 1)
+            (owners.lifetime != .whileOpen || owners.sessions.count > 1)
                 && owners.sessions.contains(where: exclusive.contains)
         }.keys.min()
         return shared.map { "has a second owner for an exclusive session's claim of \($0)" }
@@ -59,7 +59,7 @@ final class Exclusivity: Checker {
         guard case .command(let request, let command) = action else { return nil }
         for case .answer(request, let reply) in effects {
             switch (command, reply) {
-            case (.release(let article, _, _, let id?), .released)
+            case (.release(let article, _, _, let id?, _), .released)
             where isExclusive(id) && before[article]?.sessions != [id]:
                 return "released another program's claim of \(article) for an exclusive session"
             case (.ask(let article, let question), .asked):

@@ -35,6 +35,8 @@ final class Notices: Checker {
     private var dropped: [Int: LamportStamp] = [:]
     /// The articles for which an editor's request failed, so the claim may or may not stand.
     private var uncertainArticles: [Int: Set<ArticleID>] = [:]
+    /// The reservations whose answers wait for the disk.
+    private var reservations: [Int: Set<RequestID>] = [:]
     private var reportedLosses: Set<StampID> = []
     /// Losses whose notice is being written to disk.
     private var noticed: Set<StampID> = []
@@ -60,6 +62,7 @@ final class Notices: Checker {
         case .stopped(let host):
             // A claim or release is answered before it is on disk, so a crash can undo it.
             uncertainArticles[host.index, default: []].formUnion(host.unwritten)
+            reservations[host.index] = nil
         case .reduced(let host, let event, let effects) where isWatched(host):
             if case .refused(_, let records) = event { refused(records, host) }
             if case .started = event { watchLastKnownLocks(of: host) }
@@ -101,7 +104,15 @@ final class Notices: Checker {
         switch effect {
         case .answer(let request, .diskRefused):
             if let command = host.process?.waiting[request] { failed(command, host) }
-        case .answer(_, let reply): answered(reply, host)
+        case .prepareAnswer(let request):
+            // A reservation's tenure begins now, although its answer waits for the disk.
+            guard case .claim(let article, _, _)? = host.process?.waiting[request],
+                let claim = host.process?.state.claim(of: article, by: host.member)
+            else { return }
+            began(claim, host)
+            reservations[host.index, default: []].insert(request)
+        case .answer(let request, let reply):
+            if reservations[host.index]?.remove(request) == nil { answered(reply, host) }
         case .notify(let announcement): announced(announcement, host, simulation)
         case .write(_, let records):
             if simulation.options.hasSessions { written(records, host) }
@@ -146,7 +157,7 @@ final class Notices: Checker {
     private func failed(_ command: Command, _ host: Host) {
         switch command {
         case .unwait: return
-        case .claimAll(let articles, _, _), .releaseAll(let articles, _):
+        case .claimAll(let articles, _, _), .releaseAll(let articles, _, _):
             uncertainArticles[host.index, default: []].formUnion(articles)
         default:
             uncertainArticles[host.index, default: []].formUnion(

@@ -44,7 +44,7 @@ final class Orphans: Checker {
                 // An editor may move her own lock between her devices.
                 !state.locking.claims.isSameEditor(named.member, host.member)
             else { continue }
-            if named == claim.supersedes.first, state.locking.claims.isReserved(before) {
+            if named == claim.supersedes.first, before.isReserved {
                 simulation.fail(
                     .orphans, "node \(host.index) claimed the reserved \(TraceText.name(before))")
             }

@@ -47,7 +47,7 @@ final class ReportedSaves: Checker {
         let article: ArticleID
         let report: ChangeReport
         switch command {
-        case .release(let released, let revision?, _, _):
+        case .release(let released, let revision?, _, _, _):
             article = released
             report = ChangeReport(.saved)
             saves.insert(Save(member: host.member, article: article, revision: revision))

@@ -3,12 +3,20 @@ internal import Replication
 
 /// Checks that a claim is released on time after its last session disconnects or its lease ends,
 /// and not earlier. The checker counts connections, claims and leases itself.
+///
+/// It judges by what the user did, and not by the lifetime that the daemon shows. A lock may outlast
+/// the sessions that opened it only if the user claimed it by hand or it is reserved. A lock from a
+/// colleague may also stay for a script's unsaved changes, or as a guest's file.
 final class Sessions: Checker {
     private struct Owned {
         var sessions: Set<SessionID>
         /// Whether the editor also claimed the article outside a session, so that no session
         /// releases it.
         var isLasting: Bool
+        /// Whether the lock may have begun outside a session, or was taken back.
+        var isReceived = false
+        /// Whether the daemon may have a reason to keep the lock after its last session.
+        var mayStay = false
         /// The start of the tenure. The holder's later claims of the article keep this time.
         let since: WallTime
         var wasHeld = true
@@ -29,9 +37,13 @@ final class Sessions: Checker {
         var answered: Set<StampID> = []
         /// The waits that end with a session, as they were after the previous action.
         var waits: [ArticleID: Wait] = [:]
-        /// The articles that the board has requested. The daemon decides whether their claims pass
-        /// to a page, and the checker then expects their release on time.
-        var boardRequests: Set<ArticleID> = []
+        /// The sessions that have connected in this run as an agent's.
+        var agents: Set<SessionID> = []
+        /// The start of each tenure that is known to have been claimed by hand.
+        var claimsByHand: [ArticleID: WallTime] = [:]
+        /// The articles that the user has requested by hand, and still holds, awaits or can take
+        /// back.
+        var requestsByHand: Set<ArticleID> = []
 
         func isInUse(by action: Action) -> Bool {
             switch action {
@@ -51,9 +63,10 @@ final class Sessions: Checker {
             // A Byzantine node still serves its own programs correctly, so track it too.
             guard runs[host.index]?.isInUse(by: action) == true, let state = host.process?.state
             else { return }
+            followRequestsByHand(action, host, state)
             updateSessions(action, effects, host, state)
-            followBoardRequests(action, host, state)
             if simulation.options.hasAgents { recordTurns(effects, host, state) }
+            recordReasonsToStay(host, state)
             switch action {
             case .tick, .sleeping:
                 forgetAbandoned(
@@ -72,9 +85,15 @@ final class Sessions: Checker {
         var run = Run(
             number: host.runs, start: host.clock.time(at: simulation.now).monotonic)
         for claim in boot.ownClaims where claim.isHeld {
-            guard let owners = boot.claimOwners[claim.article] else { continue }
+            let owners = boot.claimOwners[claim.article] ?? ClaimOwners()
+            if owners.isLasting {
+                run.claimsByHand[claim.article] = claim.since
+                run.requestsByHand.insert(claim.article)
+            }
+            guard !owners.sessions.isEmpty else { continue }
             run.owned[claim.article] = Owned(
-                sessions: Set(owners.sessions), isLasting: owners.isLasting, since: claim.since)
+                sessions: Set(owners.sessions), isLasting: owners.isLasting,
+                isReceived: claim.agent == nil, since: claim.since)
         }
         for wait in boot.waits where wait.session != nil {
             run.waits[wait.entry.article] = wait
@@ -108,7 +127,8 @@ final class Sessions: Checker {
         _ command: Command, _ reply: Reply, _ host: Host, at now: Moment, isNew: (Claim) -> Bool
     ) {
         switch (command, reply) {
-        case (.openSession(let id, _, let isExclusive, _), .session):
+        case (.openSession(let id, let agent, let isExclusive), .session):
+            if agent != nil { runs[host.index]?.agents.insert(id) }
             if isExclusive != true { runs[host.index]?.sharing.insert(id) }
             runs[host.index]?.connections[id, default: 0] += 1
         case (.endSession(let id), .session):
@@ -118,14 +138,25 @@ final class Sessions: Checker {
             (.claim(_, let details, _), .pending(let claim)),
             (.take(_, let details, _, _), .held(let claim)),
             (.take(_, let details, _, _), .pending(let claim)):
-            claimed(claim, isNew: isNew(claim), in: details.session, host)
-            guard let id = details.session else { return }
+            let isNew = isNew(claim)
+            guard let id = details.session else {
+                if case .claim = command { claimedByHand(claim, host) }
+                return
+            }
+            claimed(claim, isNew: isNew, in: id, host)
+            if isNew, details.takesBack {
+                runs[host.index]?.owned[claim.article]?.isReceived = true
+            }
             runs[host.index]?.owned[claim.article]?.leases[id] = details.lease.map { now + $0 }
         case (.wait(_, let details, let isLasting), .held(let claim)),
             (.wait(_, let details, let isLasting), .pending(let claim)):
+            let isNew = isNew(claim)
             let isShared = details.session.map { runs[host.index]?.sharing.contains($0) } ?? true
-            let session = isLasting && isShared == true ? nil : details.session
-            claimed(claim, isNew: isNew(claim), in: session, host)
+            if isLasting, isShared == true {
+                claimedByHand(claim, host)
+            } else if let id = details.session {
+                claimed(claim, isNew: isNew, in: id, host)
+            }
         case (.claimAll(_, let details, let offline), .batch(let items)):
             for item in items {
                 let single = Command.claim(item.article, details, offline: offline)
@@ -133,43 +164,68 @@ final class Sessions: Checker {
             }
         case (.releaseAll, .batch(let items)):
             for item in items { runs[host.index]?.owned[item.article] = nil }
+        case (_, .released(let claim)) where claim.isHeld:
+            // An agent has left its lock to the user's sessions.
+            for id in runs[host.index]?.agents.sorted() ?? [] { forget(id, claim.article, host) }
+            if let id = command.caller { forget(id, claim.article, host) }
+            runs[host.index]?.owned[claim.article]?.isLasting = false
+            runs[host.index]?.claimsByHand[claim.article] = nil
         case (_, .released(let claim)): runs[host.index]?.owned[claim.article] = nil
         default: return
         }
     }
 
-    private func followBoardRequests(_ action: Action, _ host: Host, _ state: NewsroomState) {
+    /// Records the requests by hand when they are made, because a turn in the queue has no reply.
+    private func followRequestsByHand(_ action: Action, _ host: Host, _ state: NewsroomState) {
         guard case .command(_, let command) = action else { return }
-        switch command {
-        case .take(let article, let details, _, _) where details.untilPageCloses,
-            .wait(let article, let details, _) where details.untilPageCloses:
-            runs[host.index]?.boardRequests.insert(article)
-        case .ask(let article, let question) where question.untilPageCloses:
-            runs[host.index]?.boardRequests.insert(article)
-        default: break
+        if !state.log.gate.defersCommands {
+            let kept = runs[host.index]?.requestsByHand.filter {
+                state.claim(of: $0, by: host.member)?.isHeld == true
+                    || state.ownWait(for: $0) != nil || state.locking.undoDeadline(of: $0) != nil
+            }
+            runs[host.index]?.requestsByHand = kept ?? []
         }
-        for article in runs[host.index]?.boardRequests.sorted() ?? [] {
-            guard let owners = state.locking.sessionTable.claimOwners[article] else { continue }
-            runs[host.index]?.owned[article]?.isLasting = owners.isLasting
+        switch command {
+        case .claim(let article, let details, _) where details.session == nil:
+            runs[host.index]?.requestsByHand.insert(article)
+        case .wait(let article, _, isLasting: true):
+            runs[host.index]?.requestsByHand.insert(article)
+        case .claimAll(let articles, let details, _) where details.session == nil:
+            runs[host.index]?.requestsByHand.formUnion(articles)
+        default: break
         }
     }
 
-    /// Records the sessions that own a claim. An article with no record belongs to the daemon
-    /// itself.
-    private func claimed(
-        _ claim: Claim, isNew: Bool, in session: SessionID?, _ host: Host
-    ) {
-        var owned = runs[host.index]?.owned[claim.article]
-        if isNew || owned?.since != claim.since { owned = nil }
-        if let session {
-            let last = owned ?? Owned(sessions: [], isLasting: !isNew, since: claim.since)
-            owned = last
-            owned?.sessions.insert(session)
-            // A reservation has followed the lock from a linked machine.
-            if claim.isReserved { owned?.isLasting = true }
-        } else {
-            owned?.isLasting = true
+    private func recordReasonsToStay(_ host: Host, _ state: NewsroomState) {
+        guard let run = runs[host.index] else { return }
+        for (article, owned) in run.owned where !owned.mayStay {  // order-free: each on its own
+            guard let own = state.claim(of: article, by: host.member), own.isHeld else { continue }
+            let isGuestsFile =
+                state.roster.isSeat(host.member) && state.locking.claims.isFile(article)
+            let isProtected =
+                run.requestsByHand.contains(article) || state.locking.isAgentClaim(own)
+                || own.changes?.isByScript == true || isGuestsFile
+            runs[host.index]?.owned[article]?.mayStay =
+                own.isReserved || owned.isReceived && isProtected
         }
+    }
+
+    private func claimedByHand(_ claim: Claim, _ host: Host) {
+        runs[host.index]?.claimsByHand[claim.article] = claim.since
+        guard runs[host.index]?.owned[claim.article]?.since == claim.since else { return }
+        runs[host.index]?.owned[claim.article]?.isLasting = true
+    }
+
+    /// Records that a session has opened an article. Until one does, its lock is not checked.
+    private func claimed(_ claim: Claim, isNew: Bool, in session: SessionID, _ host: Host) {
+        guard let run = runs[host.index] else { return }
+        let known = run.owned[claim.article].flatMap { $0.since == claim.since ? $0 : nil }
+        let isByHand = !isNew && run.claimsByHand[claim.article] == claim.since
+        var owned =
+            (isNew ? nil : known)
+            ?? Owned(sessions: [], isLasting: isByHand, isReceived: !isNew, since: claim.since)
+        owned.sessions.insert(session)
+        if claim.isReserved { owned.isLasting = true }
         runs[host.index]?.owned[claim.article] = owned
     }
 
@@ -235,7 +291,7 @@ final class Sessions: Checker {
             else { continue }
             let isOver = !owned.isLasting && owned.sessions.isEmpty
             let isHeld = own.isHeld && own.since == owned.since
-            if isTick && isHeld && isOver {
+            if isTick && isHeld && isOver && !owned.mayStay {
                 simulation.fail(
                     .sessions,
                     "node \(host.index) holds \(article) after its sessions or leases ended")

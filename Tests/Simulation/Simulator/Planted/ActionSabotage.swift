@@ -59,9 +59,9 @@ extension PlantedBug {
         case (.failureTakenForSave, .reportChanges(let article, let report))
         where report.cannotSave:
             return .reportChanges(article, ChangeReport(.saved, session: report.session))
-        case (.exclusiveClaimShared, .openSession(let id, let agent, _, _)):
+        case (.exclusiveClaimShared, .openSession(let id, let agent, _)):
             return .openSession(id, agent: agent, isExclusive: nil)
-        case (.agentAskTakenForPerson, .openSession(let id, _, let isExclusive, _)):
+        case (.agentAskTakenForPerson, .openSession(let id, _, let isExclusive)):
             return .openSession(id, agent: nil, isExclusive: isExclusive)
         default: return nil
         }

@@ -84,7 +84,7 @@ package struct Disk: Equatable {
             ownClaims[article] = nil
             stored.claimOwners[article] = nil
         case .claimOwners(let article, let owners):
-            let isKept = ownClaims[article] != nil && !owners.sessions.isEmpty
+            let isKept = ownClaims[article] != nil && owners != ClaimOwners()
             stored.claimOwners[article] = isKept ? owners : nil
         case .ownWish(let wait): waits[wait.entry.article] = wait
         case .forgetOwnWish(let article): waits[article] = nil

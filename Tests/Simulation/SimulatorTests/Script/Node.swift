@@ -42,7 +42,7 @@ struct Node {
     // MARK: Commands
 
     /// Sends a command to its daemon, and returns the immediate reply, if any. For a roster change,
-    /// an ask or an answer, it waits for the disk write.
+    /// a reservation, an ask or an answer, it waits for the disk write.
     @discardableResult
     func ask(_ command: Command) -> Reply? {
         let seen = cluster.log.answers(of: index).count
@@ -54,6 +54,7 @@ struct Node {
         let isDurable =
             switch command {
             case .ask, .answer, .setNetwork: true
+            case .claim(_, let details, _): details.reserves
             default: command.signsFacts
             }
         for _ in 0..<(isDurable ? 1_000 : 0) where reply == nil {

@@ -28,7 +28,7 @@ extension ClaimLayer {
         if details.takesBack, all.isTakeover { claim.takesBack = true }
         // A reservation belongs to the person, so it is kept when the lock moves to another of that
         // person's linked machines.
-        let continues = last.map { isReserved($0) && isSameEditor(member, $0.member) } ?? false
+        let continues = last.map { $0.isReserved && isSameEditor(member, $0.member) } ?? false
         if details.reserves || continues && details.agent == nil { claim.isReserved = true }
         return claim
     }

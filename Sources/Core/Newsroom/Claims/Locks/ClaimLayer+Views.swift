@@ -87,7 +87,12 @@ extension ClaimLayer {
     /// that, unless colleagues must be warned of unsaved changes.
     package func isOrphaned(_ lock: Claim) -> Bool {
         peers.detector.lapsed.contains(lock.member) && !peers.isCutOff
-            && (!isReserved(lock) || mayBeUnsaved(lock))
+            && (!lock.isReserved || mayBeUnsaved(lock))
+    }
+
+    /// Returns whether only its reservation keeps a lock, because its holder is offline.
+    public func isReservedWhileOffline(_ lock: Claim) -> Bool {
+        lock.isReserved && isKnownToBeOffline(lock.member) && !mayBeUnsaved(lock)
     }
 
     /// Returns whether a colleague who claimed a file by hand is offline, and may still be typing
@@ -98,7 +103,7 @@ extension ClaimLayer {
             && (!lock.isReserved || isFile(lock.article))
     }
 
-    func isKnownToBeOffline(_ other: MemberID) -> Bool {
+    private func isKnownToBeOffline(_ other: MemberID) -> Bool {
         other != member && peers[other]?.status ?? .gone == .gone && !peers.isOutOfReach(other)
     }
 

@@ -58,6 +58,8 @@ public struct LastAnnounced: Hashable, Sendable {
 struct AnnouncedLock: Hashable, Sendable {
     let holder: Contender
     var isOrphaned: Bool
+    /// Nil for a colleague's lock.
+    var lifetime: Lifetime?
 
     var claim: Claim { holder.claim }
 }

@@ -29,8 +29,10 @@ extension LockLayer {
         let holder = claims.lockTable.contests[article]?.lock
         let after = holder?.claim
         let isOrphaned = after.map { announcesAsOrphaned($0, before: before) } ?? false
+        let lifetime = after.flatMap { $0.member == member ? self.lifetime(of: $0) : nil }
         lastAnnounced.setLock(
-            holder.map { AnnouncedLock(holder: $0, isOrphaned: isOrphaned) }, of: article)
+            holder.map { AnnouncedLock(holder: $0, isOrphaned: isOrphaned, lifetime: lifetime) },
+            of: article)
         if before?.claim.member == member, after?.member != member {
             mutableClaims.endLockNotices(about: article, &out)
         }
@@ -92,7 +94,7 @@ extension LockLayer {
     /// Returns the previous holder's release, if it handed the article over to this member. The
     /// previous holder's claim is always first in `supersedes`. Under `quorum`, the claims of
     /// earlier holders follow it.
-    private func gift(before mine: Claim) -> Claim? {
+    func gift(before mine: Claim) -> Claim? {
         guard let predecessor = mine.supersedes.first,
             let release = claims.lockTable.claim(of: mine.article, by: predecessor.member),
             release.id == predecessor, release.offer?.member == member,
@@ -121,6 +123,7 @@ extension LockLayer {
                 || before.claim.changes != after.changes || before.claim.metadata != after.metadata
                 || before.claim.clockCorrection != after.clockCorrection
                 || before.claim.isReserved != after.isReserved
+                || before.lifetime != lastAnnounced.locks[after.article]?.lifetime
             {
                 out.add(.notify(.amended(after)))
             }

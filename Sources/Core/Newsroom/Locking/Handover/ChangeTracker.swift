@@ -136,14 +136,6 @@ extension LockLayer {
         guard sessionTable.hasOpen(article, report.session) else { return out.answer(.superseded) }
         if report.state == .unsaved, !report.cannotSave { recordSaveActivity(of: article) }
         if track(report, in: &mine) { mutableClaims.amend(mine, &out) }
-        // The page's closing must not end a lock from the board under a script's unsaved changes.
-        if report.session == nil, report.state.isUnsaved,
-            sessionTable.claimsForPages.contains(article)
-        {
-            var script = ClaimDetails()
-            script.untilPageCloses = true
-            open(article, for: script, &out)
-        }
         out.answer(.reported(mine))
     }
 

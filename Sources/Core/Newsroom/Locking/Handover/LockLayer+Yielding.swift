@@ -161,9 +161,13 @@ extension LockLayer {
         }
     }
 
-    /// Records whether another member's new status has yield requests.
-    mutating func indexStatus(of other: MemberID) {
+    /// Follows a member's new status: its folders, its away note and its yield requests.
+    mutating func indexStatus(of other: MemberID, _ out: inout Outbox) {
         mayFoldersHaveChanged = true
+        // The away note decides the member's place in line.
+        for (article, line) in waitQueue.lines where line[other] != nil {  // order-free: a set
+            out.touched.insert(article)
+        }
         if other == member || log.replica.status(of: other).yieldRequests.isEmpty {
             handovers.requesters.remove(other)
         } else {

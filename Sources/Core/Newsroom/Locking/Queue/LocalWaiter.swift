@@ -5,20 +5,22 @@
 struct LocalWaiter: Hashable, Sendable {
     /// The session with which it ends. All requests without a session share one waiter.
     let session: SessionID?
-    /// Whether the resulting claim outlives the session.
-    var isLasting: Bool
+    /// How long the resulting claim lasts.
+    var lifetime: Lifetime
     /// When it stops waiting; nil for no time limit.
     var deadline: WallTime?
     /// Whether it waits only because of an ask, and so leaves if that is declined.
     var isOnlyAsking = false
     /// Whether an earlier run has set the deadline, perhaps by another clock.
     var isRestored = false
-    /// The ``ClaimDetails/untilPageCloses`` of the resulting lock.
-    var untilPageCloses = false
 
-    /// Takes a request's field. If Ada has waited by a command before, her lock must last.
-    mutating func setUntilPageCloses(_ requested: Bool, after earlier: LocalWaiter?) {
-        untilPageCloses = requested && earlier?.untilPageCloses ?? true
+    /// Returns the details with which it claims the article. Unless the lock is to end with the
+    /// session, that session only waits and does not open the article.
+    func claiming(_ details: ClaimDetails) -> ClaimDetails {
+        var details = details
+        details.session = lifetime == .whileOpen ? session : nil
+        details.isUntilOpened = lifetime == .untilOpened
+        return details
     }
 
     /// Moves the deadline to `time`, unless it is later already. Nil is later than any time.
@@ -30,10 +32,11 @@ struct LocalWaiter: Hashable, Sendable {
 
 extension LocalWaiter {
     /// Returns the one waiter that the disk keeps of a wait. Those in other sessions repeat their
-    /// requests when they reconnect.
+    /// requests when they reconnect. Only such a request makes the lock last until released.
     init(restoring wait: Wait) {
+        let lifetime: Lifetime = wait.isLasting || wait.session == nil ? .untilOpened : .whileOpen
         self.init(
-            session: wait.session, isLasting: wait.isLasting, deadline: wait.deadline,
+            session: wait.session, lifetime: lifetime, deadline: wait.deadline,
             isOnlyAsking: wait.isOnlyAsking, isRestored: true)
     }
 }
@@ -48,7 +51,7 @@ struct OwnPlace {
     var wait: Wait? {
         waiters.first.map {
             Wait(
-                entry: entry, session: $0.session, isLasting: $0.isLasting,
+                entry: entry, session: $0.session, isLasting: $0.lifetime != .whileOpen,
                 deadline: $0.deadline,
                 askDeadline: askDeadline)
         }

@@ -26,10 +26,6 @@ extension LockLayer {
         }
         let agent = sessionTable.attributed(question.requester).agent
         let kept = keptPlace(for: article, by: question.requester)
-        // The holder would take an ask in a person's wait request for the person's own.
-        if let kept, kept.entry.agent == nil, agent != nil {
-            return out.answer(.awaitedHere)
-        }
         let stamp = node.clock.tick()
         let ask = Ask(lamport: stamp, message: question.message, within: question.within)
         let deadline = now.wall.deadline(after: ask.lifetime)
@@ -44,9 +40,9 @@ extension LockLayer {
         var asker =
             own[question.session]
             ?? LocalWaiter(
-                session: question.session, isLasting: !sessionTable.isExclusive(question.session),
+                session: question.session,
+                lifetime: sessionTable.isExclusive(question.session) ? .whileOpen : .untilOpened,
                 deadline: deadline, isOnlyAsking: question.session == nil)
-        asker.setUntilPageCloses(question.untilPageCloses, after: own[question.session])
         asker.extend(to: deadline)
         own.set(asker)
         storePlace(own, stamp: stamp, &out)

@@ -4,12 +4,20 @@ public import Replication
 extension LockLayer {
     /// Returns an article's line, sorted by stamp and member id. A member that has been gone for
     /// the grace period is skipped, and regains its place when it returns.
+    ///
+    /// An editor with an away note stands behind the others until the note ends. Activity does not
+    /// count, because all machines must find the same order.
     public func line(of article: ArticleID) -> [WaitEntry] {
         let holder = claims.lockTable.lock(of: article)?.member
-        return waitQueue.line(of: article) {
+        let line = waitQueue.line(of: article) {
             $0.member != holder && roster.includes($0.member) && !isAbsent($0.member)
                 && !isFulfilled($0)
         }
+        guard line.count > 1 else { return line }
+        func isAway(_ entry: WaitEntry) -> Bool {
+            entry.agent == nil && away(of: entry.member) != nil
+        }
+        return line.filter { !isAway($0) } + line.filter(isAway)
     }
 
     /// Returns whether a wait request's member has since claimed the article, with a later stamp. A

@@ -7,10 +7,10 @@ extension LockLayer {
     package mutating func wait(
         for article: ArticleID, _ details: ClaimDetails, isLasting: Bool, _ out: inout Outbox
     ) {
-        // A claim that outlives its session is shared with the daemon.
-        let isLasting = isLasting && !sessionTable.isExclusive(details.session)
-        var claiming = details
-        if isLasting { claiming.session = nil }
+        var waiter = LocalWaiter(
+            session: details.session, lifetime: lifetime(ofWait: details, isLasting: isLasting),
+            deadline: details.waitDeadline)
+        let claiming = waiter.claiming(details)
         if let mine = claims.ownPending(article) {
             open(article, for: claiming, &out)
             return out.answer(.pending(mine))
@@ -36,15 +36,22 @@ extension LockLayer {
                 entry: WaitEntry(
                     article: article, lamport: node.clock.tick(), member: member,
                     metadata: details.metadata), waiters: [])
-        var waiter = LocalWaiter(
-            session: details.session, isLasting: isLasting, deadline: details.waitDeadline)
-        waiter.setUntilPageCloses(details.untilPageCloses, after: own[details.session])
-        if details.session == nil, let shared = own[nil] { waiter.extend(to: shared.deadline) }
+        if details.session == nil, let shared = own[nil] {
+            waiter.extend(to: shared.deadline)
+            if shared.lifetime == .untilReleased { waiter.lifetime = .untilReleased }
+        }
         if details.continuesAsk { own.removeWaiters(where: \.isOnlyAsking) }
         own.set(waiter)
         storePlace(own, stamp: own.entry.lamport, &out)
         let place = place(of: member, for: article) ?? 1
         out.answerWhenDurable(.waiting(article, place: place))
+    }
+
+    /// Returns the lifetime of the lock that a wait leads to.
+    private func lifetime(ofWait details: ClaimDetails, isLasting: Bool) -> Lifetime {
+        if sessionTable.isExclusive(details.session) { return .whileOpen }
+        if isLasting { return details.continuesAsk ? .untilOpened : .untilReleased }
+        return details.session == nil ? .untilOpened : .whileOpen
     }
 
     /// Returns whether this member waits already, and may not know the article's holder yet: the
@@ -261,15 +268,11 @@ extension LockLayer {
             ClaimDetails(
                 metadata: wait?.entry.metadata ?? ClaimMetadata(),
                 session: waiters.first?.session))
-        details.session = waiters.first.flatMap(owner)
-        details.untilPageCloses = waiters.first?.untilPageCloses ?? false
-        createClaim(article, details, naming: names, &out)
+        details.isUntilOpened = true
+        details.reserves = details.agent == nil && inheritsReservation(of: article, vacancy, wait)
+        createClaim(article, waiters.first?.claiming(details) ?? details, naming: names, &out)
         if claims.lockTable.claim(of: article, by: member)?.isHeld == true {
-            for waiter in waiters.dropFirst() {
-                var joining = ClaimDetails(session: owner(for: waiter))
-                joining.untilPageCloses = waiter.untilPageCloses
-                open(article, for: joining, &out)
-            }
+            for waiter in waiters.dropFirst() { open(article, for: waiter.claiming(details), &out) }
         }
         countGift(article)
         if let wait = waitQueue.waits[article], isFulfilled(wait.entry) {
@@ -277,9 +280,16 @@ extension LockLayer {
         }
     }
 
-    /// Returns the session that owns a waiter's claim; nil for the daemon.
-    private func owner(for waiter: LocalWaiter) -> SessionID? {
-        waiter.isLasting && !sessionTable.isExclusive(waiter.session) ? nil : waiter.session
+    /// Returns whether a reserved story stays reserved when it comes to this member. It does if a
+    /// colleague has assigned it unasked, or if it comes from one of the user's linked machines.
+    private func inheritsReservation(of article: ArticleID, _ vacancy: Vacancy, _ wait: OwnPlace?)
+        -> Bool
+    {
+        guard let giver = vacancy.claim?.member, let offer = vacancy.offer, offer.member == member,
+            claims.lockTable.claim(of: article, by: giver)?.wasReserved == true,
+            !membership.isAgent(member)
+        else { return false }
+        return offer.waitID == nil && wait == nil || claims.isSameEditor(member, giver)
     }
 
     /// Withdraws this member's unclaimed gift, so that the article is free even on nodes that

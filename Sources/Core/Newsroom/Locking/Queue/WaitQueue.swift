@@ -33,7 +33,7 @@ public struct WaitQueue: Hashable, Sendable {
         if lines[article]?.isEmpty == true { lines[article] = nil }
     }
 
-    /// Returns the wait requests for an article that satisfy `isWaiting`, in line order.
+    /// Returns the wait requests for an article that satisfy `isWaiting`, the oldest first.
     func line(of article: ArticleID, counting isWaiting: (WaitEntry) -> Bool) -> [WaitEntry] {
         lines[article]?.values.filter(isWaiting)
             .sorted { ($0.lamport, $0.member) < ($1.lamport, $1.member) } ?? []

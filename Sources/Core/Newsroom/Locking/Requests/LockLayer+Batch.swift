@@ -28,7 +28,9 @@ extension LockLayer {
         out.answer(.batch(items))
     }
 
-    package mutating func releaseAll(_ articles: [ArticleID], note: Text?, _ out: inout Outbox) {
+    package mutating func releaseAll(
+        _ articles: [ArticleID], note: Text?, for command: Command, _ out: inout Outbox
+    ) {
         let blockers = articles.compactMap { article -> BatchItem? in
             let lock = claims.ownPending(article) ?? claims.lockTable.lock(of: article)
             guard lock?.member != member else { return nil }
@@ -37,7 +39,7 @@ extension LockLayer {
         }
         guard blockers.isEmpty else { return out.answer(.blocked(blockers)) }
         let request = out.request.take()
-        for article in articles { release(article, nil, note: note, &out) }
+        for article in articles { release(article, nil, note: note, for: command, &out) }
         out.request = request
         let items = articles.compactMap { article in
             claims.lockTable.claim(of: article, by: member)

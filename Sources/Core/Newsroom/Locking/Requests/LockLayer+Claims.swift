@@ -14,6 +14,8 @@ extension LockLayer {
         if let refusal = refusal(toClaiming: article, details, offline: offline) {
             return out.answer(refusal)
         }
+        // A reservation promises to outlast a restart. A pending claim promises nothing yet.
+        defer { if details.reserves, claims.ownPending(article) == nil { out.delayAnswer() } }
         if answerOwnPending(article, details, &out) { return }
         switch availability(of: article, for: details, offline: offline) {
         case .free(let names): createClaim(article, details, naming: names, &out)
@@ -48,6 +50,8 @@ extension LockLayer {
         _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ takeoverMode: TakeoverMode,
         _ out: inout Outbox
     ) {
+        var details = details
+        details.isUntilOpened = details.session == nil
         if answerOwnPending(article, details, &out) { return }
         if details.takesBack, details.yieldedBy == nil, undoDeadline(of: article) == nil,
             claims.lockTable.lock(of: article)?.member != member
@@ -56,7 +60,8 @@ extension LockLayer {
         }
         guard let lock = claims.lockTable.lock(of: article) else {
             let last = claims.lockTable.contests[article]?.deciding.map { [$0.claim.id] } ?? []
-            return createClaim(article, details, naming: last, &out)
+            return createClaim(
+                article, restoringLostClaim(of: article, in: details), naming: last, &out)
         }
         if lock.member == member {
             join(lock, details, &out)
@@ -67,9 +72,9 @@ extension LockLayer {
         } else if let reason = objection(to: details, taking: lock, takeoverMode) {
             out.answer(.refused(lock, reason))
         } else if !awaitYield(of: lock, details, offline: offline, takeoverMode, &out) {
-            var details = details
             details.isTakeover = true
-            createClaim(article, details, naming: [lock.id], &out)
+            createClaim(
+                article, restoringLostClaim(of: article, in: details), naming: [lock.id], &out)
         }
     }
 
@@ -79,12 +84,16 @@ extension LockLayer {
     /// - Parameter revision: the last revision that the user saved, which is passed on to the next
     ///   holder.
     package mutating func release(
-        _ article: ArticleID, _ revision: Text?, note: Text?, _ out: inout Outbox
+        _ article: ArticleID, _ revision: Text?, note: Text?, for command: Command,
+        _ out: inout Outbox
     ) {
         guard let lock = claims.ownPending(article) ?? claims.lockTable.lock(of: article) else {
             return out.answer(.free)
         }
         guard lock.member == member else { return out.answer(.refused(lock, .heldByOther)) }
+        if isByAgent(command), leaveToUser(lock, saved: revision, caller: command.caller, &out) {
+            return
+        }
         releaseOwnClaim(lock, saved: revision, note: note, isAnswered: true, &out)
         // Withdrawing a pending claim also gives up this member's place in the queue.
         leaveLine(article, &out)
@@ -131,13 +140,10 @@ extension LockLayer {
         }
         withdrawFulfilledWait(for: article, &out)
         var claim = mutableClaims.makeFirstClaim(article, details, naming: named)
-        sessionTable.own(
-            article, in: details.session, untilPageCloses: details.untilPageCloses)
-        if claim.isReserved { sessionTable.makeLasting(article) }
+        let owners = beginLifetime(of: claim, for: details)
         handovers.trackers[article] = nil
         assumeGuestChanges(in: &claim, session: details.session)
         claim.isByHand = handFlag(for: claim)
-        let owners = sessionTable.claimOwners[article].map { Record.claimOwners(article, $0) }
         mutableClaims.beginTenure(claim, for: details, owners: owners, &out)
     }
 

@@ -14,17 +14,16 @@ extension LockLayer {
         {
             return .unsaved
         }
-        // No confirmation is needed for an orphan, an agent's lock or the editor's own lock.
-        guard !claims.isOrphaned(lock), !isAgentClaim(lock),
-            !continuesOnThisDevice(from: lock, details)
-        else { return nil }
+        // No confirmation is needed for an agent's lock or the editor's own lock.
+        guard !isAgentClaim(lock), !continuesOnThisDevice(from: lock, details) else { return nil }
         if isAutomatic {
-            return takeoverMode < .forced ? .agentMustForce : nil
+            return takeoverMode < .forced && !claims.isOrphaned(lock) ? .agentMustForce : nil
         }
         // The holder may have changed while the caller was confirming.
         let isMeant = details.from.map { $0 == lock.member } ?? true
         let isConfirmed = takeoverMode >= .confirmed && isMeant
-        return !isConfirmed && mayBeActive(lock.member) ? .needsConfirmation : nil
+        let mayLoseWork = mayBeActive(lock.member) || claims.mayBeUnsaved(lock)
+        return !isConfirmed && mayLoseWork ? .needsConfirmation : nil
     }
 
     /// Returns whether an editor requests a lock that she holds on another device. Agents do not

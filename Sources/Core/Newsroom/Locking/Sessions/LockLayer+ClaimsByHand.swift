@@ -21,7 +21,11 @@ extension LockLayer {
         let all = Set(roster.orderedIDs.flatMap(folders))
         guard exchange(&knownFolders, with: all) != all else { return }
         flagClaimsByHand(claims.heldArticles.sorted(), &out)
-        claims.touchReservedLocks(&out)
+        // A reserved lock becomes an orphan only if it is a file.
+        for (article, contest) in claims.lockTable.contests  // order-free: the result is a set
+        where contest.lock?.claim.isReserved == true {
+            out.touched.insert(article)
+        }
     }
 
     /// Republishes the claims whose flags are wrong. The next run decides again.
@@ -48,8 +52,8 @@ extension LockLayer {
         mutableClaims.amend(mine, &out)
     }
 
-    /// Returns whether a person has made one of this member's claims outside any session.
+    /// Returns whether one of this member's claims is a person's, and does not end with a session.
     func isByHand(_ mine: Claim) -> Bool {
-        !isAgentClaim(mine) && sessionTable.claimOwners[mine.article]?.isLasting ?? true
+        !isAgentClaim(mine) && lifetime(of: mine) != .whileOpen
     }
 }

@@ -30,7 +30,7 @@ extension LockLayer {
             releaseOwnClaim(mine, to: offer, &out)
             return nil
         // A session that has ended, or has not reconnected since a restart, may be exclusive.
-        case .release(let article, _, _, let session?)
+        case .release(let article, _, _, let session?, _)
         where sessionTable.sessions[session]?.isExclusive != false:
             guard !sessionTable.hasOpen(article, session) else { return nil }
             if endWait(for: article, in: session, &out) { return .leftLine }
@@ -39,25 +39,29 @@ extension LockLayer {
         }
     }
 
-    private func heldClaim(of article: ArticleID) -> Claim? {
+    /// Returns this member's lock or pending claim.
+    func heldClaim(of article: ArticleID) -> Claim? {
         claims.ownPending(article)
             ?? claims.lockTable.lock(of: article).flatMap { $0.member == member ? $0 : nil }
     }
 
     /// Returns the refusal of a request that would share another program's claim or place in line,
-    /// if either of them is in an exclusive session.
+    /// if either of them is in an exclusive session. An agent never shares those of the user.
     func conflict(
         over article: ArticleID, with details: ClaimDetails
     ) -> Reply? {
         let isExclusive = sessionTable.isExclusive(details.session)
+        let isAgent = sessionTable.attributed(details).agent != nil
         if let mine = heldClaim(of: article) {
             guard !sessionTable.sessions(with: article).contains(where: { $0 == details.session }),
-                isExclusive || isHeldExclusively(mine)
+                isExclusive || isHeldExclusively(mine) || isAgent && !isAgentClaim(mine)
             else { return nil }
             return .refused(mine, .exclusive)
         }
-        guard let wait = waitQueue.waits[article], let own = keptPlace(for: article, by: details),
-            own.waiters.contains(where: { $0.session != details.session }),
+        guard let wait = waitQueue.waits[article], let own = keptPlace(for: article, by: details)
+        else { return nil }
+        if isAgent, !isAgentRequest(own.entry) { return .awaitedHere }
+        guard own.waiters.contains(where: { $0.session != details.session }),
             isExclusive || isAwaitedExclusively(wait)
         else { return nil }
         return .awaitedHere

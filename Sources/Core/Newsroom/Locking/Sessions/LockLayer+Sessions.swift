@@ -3,11 +3,9 @@ internal import Replication
 /// Opens and closes sessions, and releases their claims when they end.
 extension LockLayer {
     package mutating func openSession(
-        _ id: SessionID, agent: Text?, isExclusive: Bool?, isPage: Bool, _ out: inout Outbox
+        _ id: SessionID, agent: Text?, isExclusive: Bool?, _ out: inout Outbox
     ) {
-        // A guest reaches her seat only through a browser.
-        let isPage = isPage || roster.isSeat(member)
-        guard sessionTable.open(id, agent: agent, isExclusive: isExclusive, isPage: isPage) else {
+        guard sessionTable.open(id, agent: agent, isExclusive: isExclusive) else {
             return out.answer(.full(limit: NewsroomLimits.sessions))
         }
         if sessionTable.isExclusive(id) {
@@ -76,30 +74,6 @@ extension LockLayer {
         return over
     }
 
-    /// Closes an article in a session, and releases the claim if that was its last owner. Otherwise
-    /// the article returns to the previous session, which is notified.
-    private mutating func close(
-        _ article: ArticleID, in id: SessionID, _ out: inout Outbox
-    ) -> Bool {
-        guard let sessions = sessionTable.claimOwners[article]?.sessions, sessions.contains(id)
-        else { return false }
-        let owners = sessionTable.leave(article, by: id)
-        if var mine = claims.lockTable.claim(of: article, by: member), mine.isHeld {
-            let hasChanged = track(&mine) { $0.close(id, isLast: owners == nil) }
-            if owners == nil {
-                releaseOwnClaim(mine, &out)
-            } else if hasChanged {
-                mutableClaims.amend(mine, &out)
-            }
-        }
-        guard let owners else { return true }
-        out.write([.claimOwners(article, owners)])
-        if id == sessions.last, let recipient = owners.sessions.last {
-            out.add(.notify(.moved(article, of: recipient, to: .here)))
-        }
-        return false
-    }
-
     /// Returns the articles that a session holds or waits for, sorted.
     public func articles(of id: SessionID) -> [ArticleID] {
         Set(sessionTable.claimed(in: id) + waitQueue.awaited(in: id)).sorted()
@@ -133,46 +107,6 @@ extension LockLayer {
         // A claim gets a new id when a rival appears, but keeps its sessions.
         let sessions = sessionTable.claimOwners[article]?.sessions ?? []
         return mine.id != earlier && !sessions.contains { $0 == details.session }
-    }
-
-    /// Adds an owner, a session or the daemon, to this member's existing claim. Editing moves to a
-    /// new session, and the previous session is notified.
-    mutating func open(_ article: ArticleID, for details: ClaimDetails, _ out: inout Outbox) {
-        let id = details.session
-        if id == nil {
-            sessionTable.recordClaimByHand(
-                of: article, untilPageCloses: details.untilPageCloses)
-        } else {
-            endGiftNotice(about: article, &out)
-        }
-        if details.reserves { reserve(article, &out) }
-        let passes = id.map { passesToPage(article, $0) } ?? false
-        guard let shared = sessionTable.share(article, with: id, replacesDaemon: passes) else {
-            return
-        }
-        out.write([.claimOwners(article, shared.owners)])
-        flagClaimsByHand([article], &out)
-        // The new session has not reported on its text yet.
-        if var mine = claims.lockTable.claim(of: article, by: member), mine.changes != nil,
-            track(&mine, { _ in })
-        {
-            mutableClaims.amend(mine, &out)
-        }
-        if let last = shared.before { out.add(.notify(.moved(article, of: last, to: .elsewhere))) }
-    }
-
-    /// Returns whether a lock from the board now ends with a session that claims it.
-    ///
-    /// For example, Ada presses *Take back* on her board, edits the article in the CMS, and closes
-    /// that page. She has finished, unless she may also be typing in a file or through a script.
-    private func passesToPage(_ article: ArticleID, _ id: SessionID) -> Bool {
-        guard sessionTable.claimsForPages.contains(article),
-            let session = sessionTable.sessions[id], session.isPage, session.agent == nil,
-            !claims.isFile(article)
-        else { return false }
-        // A seat runs no script, and only assumes such changes.
-        let isScriptUnsaved = handovers.trackers[article]?.hasUnsavedChanges(in: nil) ?? false
-        return !isScriptUnsaved || roster.isSeat(member)
     }
 
     /// Takes the end of one of a session's connections.

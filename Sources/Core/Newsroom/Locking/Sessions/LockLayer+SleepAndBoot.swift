@@ -17,7 +17,7 @@ extension LockLayer {
         var claim = claim
         // Releases up to 0.22.0 marked some claims during a sleep, and may have stored that.
         if claim.hasSleepMark { claim.changes = nil }
-        let belongsToSessions = boot.claimOwners[claim.article]?.isLasting == false
+        let belongsToSessions = boot.claimOwners[claim.article]?.lifetime == .whileOpen
         guard boot.isNewBoot, belongsToSessions, !claim.isUnsaved, !roster.isSeat(member)
         else { return claim }
         let released = claim.released(at: max(boot.lastAlive ?? now.wall, claim.began))

@@ -12,8 +12,6 @@ public struct Session: Hashable, Sendable {
     public internal(set) var agent: Text?
     /// Whether it shares no claim with another program. Nil from a restart until it reconnects.
     public internal(set) var isExclusive: Bool?
-    /// Whether it is a page in a browser. False from a restart until it reconnects.
-    var isPage = false
     /// When its claims with a lease end. Until then they last even without a connection.
     var leases: [ArticleID: Moment] = [:]
     /// The articles that the user has open.

@@ -13,11 +13,8 @@ public struct SessionTable: Hashable, Sendable {
     public private(set) var ownDevices: [MemberID] = []
     /// The open sessions, and recently disconnected ones that still have claims or waits.
     public private(set) var sessions: [SessionID: Session] = [:]
-    /// The owners of this member's claims. Claims owned only by the daemon may be omitted.
+    /// The owners of this member's claims. A claim without an entry lasts until it is released.
     public private(set) var claimOwners: [ArticleID: ClaimOwners] = [:]
-    /// The claims that the editor has got on her board, which pass to the first page that claims
-    /// them. A restart forgets them, and they then last like any claim by hand.
-    private(set) var claimsForPages: Set<ArticleID> = []
 
     init(at moment: Moment) { lastActivity = moment }
 
@@ -96,16 +93,13 @@ public struct SessionTable: Hashable, Sendable {
     func isOpen(_ id: SessionID?) -> Bool { id.map { sessions[$0]?.isOpen == true } ?? true }
 
     /// Adds a connection to a new or existing session. Returns false at the session limit.
-    mutating func open(
-        _ id: SessionID, agent: Text?, isExclusive: Bool? = nil, isPage: Bool = false
-    ) -> Bool {
+    mutating func open(_ id: SessionID, agent: Text?, isExclusive: Bool? = nil) -> Bool {
         guard sessions[id] != nil || sessions.count < NewsroomLimits.sessions else { return false }
         var session = sessions[id] ?? Session()
         session.connections += 1
         session.disconnectedAt = nil
         session.agent = agent ?? session.agent
         session.isExclusive = isExclusive ?? session.isExclusive ?? false
-        if isPage { session.isPage = true }
         sessions[id] = session
         return true
     }
@@ -148,68 +142,21 @@ public struct SessionTable: Hashable, Sendable {
         claimOwners.filter { $0.value.sessions.contains(id) }.map(\.key)
     }
 
-    mutating func own(_ article: ArticleID, in id: SessionID?, untilPageCloses: Bool = false) {
-        _ = disown(article)
-        if id == nil, untilPageCloses { claimsForPages.insert(article) }
-        claimOwners[article] = id.map { ClaimOwners(isLasting: false, sessions: [$0]) }
-    }
-
-    /// Lets a new claim outlast the session or page that has made it.
-    mutating func makeLasting(_ article: ArticleID) {
-        claimsForPages.remove(article)
-        claimOwners[article]?.add(nil)
-    }
-
-    /// Adds a session, or the daemon, as an owner of this member's claim. Editing takes place in
-    /// the newest session. Returns all owners, and the session that was the newest until now if
-    /// that has changed; nil if the owners are the same.
-    ///
-    /// - Parameter replacesDaemon: whether the session takes the daemon's place as an owner.
-    mutating func share(
-        _ article: ArticleID, with id: SessionID?, replacesDaemon: Bool = false
-    ) -> (owners: ClaimOwners, before: SessionID?)? {
-        let before = claimOwners[article] ?? ClaimOwners()
-        var owners =
-            replacesDaemon ? ClaimOwners(isLasting: false, sessions: before.sessions) : before
-        owners.add(id)
-        guard owners != before else { return nil }
-        claimOwners[article] = owners
-        let last = before.sessions.last
-        return (owners, last == owners.sessions.last ? nil : last)
-    }
-
-    /// Takes a request outside a session for a claim that this member has already. A claim that was
-    /// promised to last never passes to a page.
-    mutating func recordClaimByHand(of article: ArticleID, untilPageCloses: Bool) {
-        guard untilPageCloses else {
-            claimsForPages.remove(article)
-            return
+    /// Replaces the owners of a claim. A session that is no longer among them loses its lease.
+    mutating func setOwners(_ owners: ClaimOwners, of article: ArticleID) {
+        for id in sessions(with: article) where !owners.sessions.contains(id) {
+            sessions[id]?.leases[article] = nil
         }
-        if claimOwners[article]?.isLasting == false { claimsForPages.insert(article) }
+        claimOwners[article] = owners.isLasting && owners.sessions.isEmpty ? nil : owners
     }
 
-    /// Removes a session from a claim's owners. Returns the remaining owners; nil if the claim
-    /// ends.
-    mutating func leave(
-        _ article: ArticleID, by id: SessionID
-    ) -> ClaimOwners? {
-        guard var owners = claimOwners[article] else { return nil }
-        owners.remove(id)
-        sessions[id]?.leases[article] = nil
-        claimOwners[article] = owners.isEmpty ? nil : owners
-        if owners.isEmpty { claimsForPages.remove(article) }
-        return claimOwners[article]
-    }
-
+    /// Forgets the owners of a claim that has ended, and returns its sessions.
     mutating func disown(_ article: ArticleID) -> [SessionID] {
-        claimsForPages.remove(article)
-        let owners = claimOwners.removeValue(forKey: article)?.sessions ?? []
-        for id in owners { sessions[id]?.leases[article] = nil }
-        return owners
+        defer { setOwners(ClaimOwners(), of: article) }
+        return sessions(with: article)
     }
 
     mutating func disownAll() {
-        claimsForPages = []
         for article in claimOwners.keys.sorted() { _ = disown(article) }
     }
 

@@ -43,6 +43,16 @@ extension PeerLayer {
         whereabouts.place(of: other) == .onLink && !isOwnMachine(other) && !roster.isSeat(other)
     }
 
+    /// Whether the newsroom has a colleague, but no colleague or always-on member is connected. The
+    /// user's own machines and this machine's guests do not count, because they stop with it.
+    public var isUnheardByColleagues: Bool {
+        let others = roster.orderedIDs.filter {
+            $0 != member && roster.members[$0]?.host != member
+                && (membership.isAgent($0) || !isOwnMachine($0))
+        }
+        return !others.allSatisfy(membership.isAgent) && !others.contains(where: detector.isHere)
+    }
+
     /// Whether this node hears no colleague but may assume that none is working. Hearing the user's
     /// own machines, or other daemons on this machine, is then enough to be connected.
     package var reliesOnCompanions: Bool { detector.reliesOnCompanions }

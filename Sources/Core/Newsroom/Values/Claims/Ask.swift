@@ -10,8 +10,6 @@ public struct AskParameters: Hashable, Sendable, Codable {
     public let session: SessionID?
     /// The agent that asks; nil for a person, or to use the session's agent.
     public var agent: Text?
-    /// The ``ClaimDetails/untilPageCloses`` of the resulting lock.
-    public var untilPageCloses = false
 
     /// The program that asks.
     package var requester: ClaimDetails {

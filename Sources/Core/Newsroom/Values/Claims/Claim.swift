@@ -96,6 +96,9 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     public var isByHand = false
     /// True if the lock stays with its holder while the holder is offline.
     public var isReserved = false
+    /// True for the release of a reserved lock. It reserves nothing, but lets a take-back or the
+    /// recipient of a hand-over continue the reservation.
+    public var wasReserved = false
     /// How its tenure began. It is nil under `quorum`, and if the claim was sent or stored without
     /// one.
     public var tenure: Tenure?
@@ -151,6 +154,7 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
         released.releasedAt = time == .unknown ? nil : time
         released.context = nil
         released.isByHand = false
+        released.wasReserved = isReserved || wasReserved
         released.isReserved = false
         released.isEstablished = false
         return released

@@ -30,8 +30,9 @@ public struct ClaimDetails: Hashable, Sendable, Codable, HasClaimMetadata {
     public var skipsYield = false
     /// True if a take-over undoes a recent loss.
     public var takesBack = false
-    /// True if the first page that claims the resulting lock becomes its owner.
-    public var untilPageCloses = false
+    /// True if the request neither opens the article nor claims it by hand. It leaves the lifetime
+    /// of a held lock as it is.
+    public var isUntilOpened = false
     /// True if the lock is to stay with this member while its machine is off.
     public var reserves = false
     /// The holder whose yield this take-over has already waited for.
@@ -47,6 +48,12 @@ public struct ClaimDetails: Hashable, Sendable, Codable, HasClaimMetadata {
         self.reason = reason
         self.from = from
         self.metadata = metadata
+    }
+
+    /// The lifetime that the request asks for.
+    package var lifetime: Lifetime {
+        if reserves { return .untilReleased }
+        return isUntilOpened ? .untilOpened : session == nil ? .untilReleased : .whileOpen
     }
 
     package init(of claim: Claim) {

@@ -5,11 +5,11 @@ public import Replication
 ///
 /// The old key proves nothing, because anyone with a copy could present it. An admin therefore
 /// removes it and gives the editor a code, as for any newcomer. The invite lists the editor's
-/// articles and devices.
+/// reserved articles and devices.
 public struct Succession: Hashable, Sendable, Codable {
     /// The member whose key was removed.
     public let member: MemberID
-    /// The articles that the member held, sorted.
+    /// The articles that the member had reserved, sorted.
     public let articles: [ArticleID]
     /// The editor's other machines, sorted.
     public let devices: [MemberID]

@@ -1,30 +1,54 @@
-/// The local owners of one of this member's claims. The claim is released when no owner remains.
-///
-/// A lock from the board's *Take over*, *Take back*, *Ask* or *Wait* lasts until the editor
-/// releases it. If a page claims it, it ends with that page, unless it is a folder's file.
+/// What keeps one of this member's claims: its lifetime, and the sessions that have claimed it.
 public struct ClaimOwners: Hashable, Sendable, Codable {
-    /// Whether the editor claimed outside a session, so that the claim lasts until it is released
-    /// explicitly.
-    public internal(set) var isLasting: Bool
+    /// How long the claim lasts.
+    public package(set) var lifetime: Lifetime
     /// The sessions that claimed the article, without duplicates. Editing continues in the last.
     public internal(set) var sessions: [SessionID]
+    /// Whether the claim lasted until opened before a session opened it. This is not stored.
+    package var wasUntilOpened = false
 
-    /// Creates the owners. By default, the daemon itself owns the claim.
-    public init(isLasting: Bool = true, sessions: [SessionID] = []) {
-        self.isLasting = isLasting
+    /// Creates the owners. By default, the claim lasts until it is released.
+    public init(_ lifetime: Lifetime = .untilReleased, sessions: [SessionID] = []) {
+        self.lifetime = lifetime
         self.sessions = sessions
     }
 
-    package var isEmpty: Bool { !isLasting && sessions.isEmpty }
+    /// Creates the owners from the database's columns. A claim that is not lasting and has no
+    /// sessions lasts until it is opened.
+    public init(isLasting: Bool, sessions: [SessionID]) {
+        self.init(
+            isLasting ? .untilReleased : sessions.isEmpty ? .untilOpened : .whileOpen,
+            sessions: sessions)
+    }
 
-    /// The session that owns the claim, if there is no other owner.
-    package var soleSession: SessionID? { !isLasting && sessions.count == 1 ? sessions.first : nil }
+    /// The value of the database's column `lasting`.
+    public var isLasting: Bool { lifetime == .untilReleased }
 
-    /// Adds a session as the newest owner, or the daemon if `session` is nil.
-    package mutating func add(_ session: SessionID?) {
-        guard let session else { return isLasting = true }
-        remove(session)
-        sessions.append(session)
+    /// The owners as they are stored. The only sessions of an unopened claim are those of a merge,
+    /// which claims again before it writes.
+    package var stored: ClaimOwners {
+        ClaimOwners(lifetime, sessions: lifetime == .untilOpened ? [] : sessions)
+    }
+
+    /// Whether nothing keeps the claim any more.
+    package var isOver: Bool { lifetime == .whileOpen && sessions.isEmpty }
+
+    /// The session that owns the claim, if nothing else keeps it.
+    package var soleSession: SessionID? {
+        lifetime == .whileOpen && sessions.count == 1 ? sessions.first : nil
+    }
+
+    /// Applies another request for the claim. Its session, if any, becomes the newest owner.
+    package mutating func add(_ request: ClaimDetails) {
+        if let session = request.session {
+            remove(session)
+            sessions.append(session)
+        }
+        switch (request.lifetime, lifetime) {
+        case (.untilReleased, _): lifetime = .untilReleased
+        case (.whileOpen, .untilOpened): (lifetime, wasUntilOpened) = (.whileOpen, true)
+        default: break
+        }
     }
 
     package mutating func remove(_ session: SessionID) { sessions.removeAll { $0 == session } }

@@ -24,7 +24,7 @@ public enum Announcement: Hashable, Sendable {
     case line(ArticleID)
     /// A member took the article over from the holder of the second claim.
     case taken(Claim, from: Claim)
-    /// The holder is unchanged, but the lock's revision, details or unsaved changes are new.
+    /// The holder is unchanged, but the lock's revision, details, lifetime or changes are new.
     case amended(Claim)
     /// This member's programs must save now, because the lock is about to pass to the given member.
     case yield(Claim, to: MemberID)

@@ -24,11 +24,13 @@ public enum Command: Hashable, Sendable, Codable {
     /// Take an article over from its holder.
     case take(ArticleID, ClaimDetails, offline: Bool, TakeoverMode = .asking)
     /// Release an article, with the last revision and a note for the next holder.
-    case release(ArticleID, revision: Text? = nil, note: Text? = nil, session: SessionID? = nil)
+    case release(
+        ArticleID, revision: Text? = nil, note: Text? = nil, session: SessionID? = nil,
+        agent: Text? = nil)
     /// Claim all of these articles, or none.
     case claimAll([ArticleID], ClaimDetails, offline: Bool)
     /// Release all of these articles, or none.
-    case releaseAll([ArticleID], note: Text?)
+    case releaseAll([ArticleID], note: Text?, agent: Text? = nil)
     /// Report whether a program has unsaved changes.
     case reportChanges(ArticleID, ChangeReport)
     /// Set this editor's away note, or clear it.
@@ -42,7 +44,7 @@ public enum Command: Hashable, Sendable, Codable {
     /// Leave the line for an article. With a session, only that session stops waiting.
     case unwait(ArticleID, session: SessionID? = nil)
     /// Hand an article that this member holds over to another.
-    case give(ArticleID, MemberID, note: Text? = nil)
+    case give(ArticleID, MemberID, note: Text? = nil, agent: Text? = nil)
     /// Ask the holder of an article for it.
     case ask(ArticleID, AskParameters)
     /// Answer the only asker for an article, or the named one. A nil answer gives the article away.
@@ -66,7 +68,7 @@ public enum Command: Hashable, Sendable, Codable {
     /// Broadcast an action, given as its type and payload, to every member's applications.
     case emit(Text, [UInt8])
     /// Open a session for a person's program or an agent, or add a connection to an open session.
-    case openSession(SessionID, agent: Text? = nil, isExclusive: Bool? = nil, isPage: Bool = false)
+    case openSession(SessionID, agent: Text? = nil, isExclusive: Bool? = nil)
     /// Report the activity of a session's user.
     case report(SessionID, ActivityReport)
     /// End a session, regardless of its connections, and release its claims.
@@ -98,7 +100,7 @@ public struct Requirements: Hashable, Sendable {
     public internal(set) var session: SessionID?
     package let role: Role
     package var machine = Machine.any
-    /// Whether the command counts as a person's activity. It never does in an agent's session.
+    /// Whether the command counts as a person's activity. It never does for an agent.
     package var isWork = false
 }
 
@@ -110,19 +112,18 @@ extension Command {
             .wait(let article, let details, _):
             Requirements(
                 article: article, session: details.session, role: .member, machine: .single,
-                isWork: details.agent == nil)
+                isWork: true)
         case .ask(let article, let question):
             Requirements(
                 article: article, session: question.session, role: .member, machine: .single,
-                isWork: question.agent == nil)
+                isWork: true)
         case .claimAll(_, let details, _):
-            Requirements(
-                session: details.session, role: .member, machine: .single,
-                isWork: details.agent == nil)
+            Requirements(session: details.session, role: .member, machine: .single, isWork: true)
         case .releaseAll: Requirements(role: .member, machine: .speaker, isWork: true)
         case .saved(let article, _), .reportChanges(let article, _):
             Requirements(article: article, role: .member, machine: .speaker)
-        case .release(let article, _, _, _), .unwait(let article, _), .give(let article, _, _),
+        case .release(let article, _, _, _, _), .unwait(let article, _),
+            .give(let article, _, _, _),
             .answer(let article, _, _, _):
             Requirements(article: article, role: .member, machine: .speaker, isWork: true)
         // Leaving would also remove the other machine that uses this key.
@@ -137,7 +138,19 @@ extension Command {
 
     /// The session that makes the request, even if the command does not require it to be open.
     package var caller: SessionID? {
-        if case .release(_, _, _, let session) = self { session } else { requirements.session }
+        if case .release(_, _, _, let session, _) = self { session } else { requirements.session }
+    }
+
+    /// The agent that the command names. Its session may name one too.
+    package var agent: Text? {
+        switch self {
+        case .release(_, _, _, _, let agent), .releaseAll(_, _, let agent),
+            .give(_, _, _, let agent):
+            agent
+        case .ask(_, let question): question.agent
+        case .claimAll(_, let details, _): details.agent
+        default: claimDetails?.agent
+        }
     }
 
     /// The claim details of a command that may claim an article.

@@ -55,6 +55,15 @@ package struct Outbox {
         answer(reply, barrier: .onAllWrites)
     }
 
+    /// Delays the answer that the current request has just been given, as `answerWhenDurable` does.
+    package mutating func delayAnswer() {
+        for (index, (effect, _)) in effects.enumerated() {
+            guard case .answer(let id, let reply) = effect, id == request else { continue }
+            effects.remove(at: index)
+            return answerWhenDurable(reply)
+        }
+    }
+
     package mutating func unblock(_ effects: [Effect]) { unblocked += effects }
 
     package mutating func write(_ records: [Record]) { self.records += records }

@@ -86,8 +86,8 @@ public enum Record: Hashable, Sendable, Codable {
     case forgotten(LamportStamp)
     /// Deletes this member's promises for an article.
     case forgetPromises(ArticleID)
-    /// The owners that have this member's claim open; by default only the daemon. A release clears
-    /// them, and rewriting the claim keeps them.
+    /// What keeps this member's claim; by default it lasts until released. A release clears the
+    /// owners, and rewriting the claim keeps them.
     case claimOwners(ArticleID, ClaimOwners)
     /// This member's wait request for an article.
     case ownWish(Wait)
@@ -142,7 +142,7 @@ public struct Boot: Hashable, Sendable, Codable {
     public var facts: [Fact]
     /// This member's claims, held and released, at most one per article.
     public var ownClaims: [Claim] = []
-    /// The owners of some of these claims. The other claims belong to the daemon.
+    /// The owners of some of these claims. The other claims last until they are released.
     public var claimOwners: [ArticleID: ClaimOwners] = [:]
     /// This editor's other devices, sorted.
     public var ownDevices: [MemberID] = []

@@ -8,6 +8,7 @@ public enum Reply: Hashable, Sendable {
     /// This claim prevents the command; nothing changed.
     case refused(Claim, RefusalReason)
     /// This member released the article. The claim names the next holder if the line was not empty.
+    /// It is still held if an agent has left it to the user.
     case released(Claim)
     /// The save under this claim was recorded.
     case saved(Claim)
@@ -88,12 +89,13 @@ public enum RefusalReason: String, Hashable, Sendable, CaseIterable {
     case cutOff
     /// Another member's claim is waiting for acks from a majority.
     case pendingOther
-    /// The holder is here and may be working on the article.
+    /// The holder may be working on the article, or may have unsaved changes in it.
     case needsConfirmation
     /// An agent requested an article that a person holds.
     case agentMustForce
     /// The holder has unsaved changes, so only a take-over gets the article.
     case unsaved
-    /// Another program on this machine has the claim, and one of the two sessions is exclusive.
+    /// Another program on this machine has the claim. One of the two sessions is exclusive, or an
+    /// agent has asked for the user's lock.
     case exclusive
 }

@@ -42,9 +42,6 @@ const answerTimes = [
   ["3600", words.duration(1, "hour")],
 ];
 
-/** She gets the article in order to edit it. If she does that in a CMS, the lock ends when its page closes. */
-const acquiringVerbs = ["take", "ask", "wait"];
-
 /**
  * Sends a request about a lock, and says what became of it.
  * @param {string} article
@@ -53,7 +50,7 @@ const acquiringVerbs = ["take", "ask", "wait"];
  * @throws if it is refused; the error's `cause` is the daemon's word for that
  */
 export async function send(article, verb, body) {
-  const answer = await onLock(article, verb, acquiringVerbs.includes(verb) ? { ...body, untilPageCloses: true } : body);
+  const answer = await onLock(article, verb, body);
   const text = answerText(answer, article);
   if (!answer.isDone) throw new Error(text, { cause: answer.refusal });
   say(text, answer.warning ? "bad" : "good");
@@ -113,7 +110,8 @@ export class Acts {
                 t("No colleague is in, and one may have taken it after you left. Check that you have the latest text."),
               ),
             ],
-            [{ label: t("It is the latest"), run: () => send(article, "claim") }],
+            // Without `untilOpened`, this claim would make the lock last until it is released.
+            [{ label: t("It is the latest"), run: () => send(article, "claim", { untilOpened: true }) }],
           );
         case "release":
           return mustAsk ? release() : withChanges(lock, {}, () => send(article, "release"));

@@ -18,7 +18,7 @@ import { eventText, isRecovery, isTakeover, requestAdvice } from "./messages.js"
 import { moveCards } from "./moves.js";
 import { isAimingAt, settle } from "./pointer.js";
 import { hasRowForConflict } from "./rows.js";
-import { alertKey, conflictsOf, hasWarning } from "./state.js";
+import { alertKey, conflictsOf, endsOnClosing, hasWarning } from "./state.js";
 import { openVersions } from "./texts.js";
 import { attempt } from "./toast.js";
 import * as words from "./words.js";
@@ -228,8 +228,8 @@ function guestAlertCard(alert, dispatch) {
  * @param {Dispatch} dispatch
  * @returns {Card}
  */
-function tourCard({ locks, members, self }, dispatch) {
-  const own = locks.find(({ holder }) => holder.self);
+export function tourCard({ locks, members, self }, dispatch) {
+  const own = locks.find((lock) => lock.holder.self && endsOnClosing(lock));
   const others = editorsOf(members).filter(({ isSelf }) => !isSelf).map(({ label }) => label);
   const done = { label: t("Got it"), verb: "seen", run: () => dispatch("board/toured", false) };
   const card = { key: "tour", kind: "note", who: self, choices: [done] };

@@ -39,7 +39,7 @@ export function openPerson(id, board) {
 /** @param {string | undefined} note */
 async function setNote(note) {
   await request("/v1/presence/away", { note });
-  say(note ? t("Colleagues see your note until you next claim an article.") : t("You are back."));
+  say(note ? t("Colleagues see your note until you next claim an article or wait for one.") : t("You are back."));
 }
 
 /** @param {Person | undefined} host */

@@ -5,7 +5,7 @@ import { isSeat } from "./connection.js";
 import { t } from "./language.js";
 import { articlesAt, parsePath } from "./paths.js";
 import { conflictState, freeState, lockState, saveSlack } from "./row-states.js";
-import { conflictsOf, hasWarning } from "./state.js";
+import { conflictsOf, endsOnClosing, hasWarning } from "./state.js";
 import * as words from "./words.js";
 
 /** @import { Holder } from "../redux/byline-redux.js" */
@@ -112,13 +112,13 @@ function isNamed(query, { article }) {
 }
 
 /**
- * The listed article that has this id, file name or path. Articles that only the history has are
- * left out, so that an old story's name can be used again.
+ * The held article or the file that has this id, file name or path. The history is left out, so that the name of
+ * a released story can be used again.
  * @param {Board} board
  * @param {string} name
  */
 export function existingArticle(board, name) {
-  const all = collect({ ...board, query: "" });
+  const all = collect({ ...board, past: new Map() });
   if (all.has(name)) return name;
   const folders = board.folders ?? [];
   const path = parsePath(name, folders);
@@ -265,10 +265,10 @@ function verbsOf({ article, lock, ownPending, isFile, conflict }, board) {
   if (!lock) return [...merge, ...open, "claim", "note", ...rest];
   if (lock.holder.self) {
     const confirm = lock.state === "unverified" && daemon.connectivity === "alone" ? ["confirm"] : [];
-    // Reserving is a claim, so it would also confirm an unverified lock, without that warning.
+    // Claim and Reserve would also confirm an unverified lock, without the warning that Confirm shows.
     const mayReserve = lock.state === "held" && !lock.reserved && !lock.holder.agent;
-    const reserve = mayReserve ? ["reserve"] : [];
-    return [...confirm, ...merge, ...open, "release", "leaveNote", "give", ...reserve, ...rest];
+    const keep = mayReserve ? [...(endsOnClosing(lock) ? ["claim"] : []), "reserve"] : [];
+    return [...confirm, ...merge, ...open, "release", "leaveNote", "give", ...keep, ...rest];
   }
   if (lock.state === "pending") return ["take", ...open, ...rest];
   const { code, offers } = board.statusOf(article);

@@ -209,6 +209,12 @@ export function isWorkingOn(lock, { members }) {
  */
 export const hasTyped = ({ changes }) => changes?.state === "unsaved" || changes?.state === "saved";
 
+/**
+ * Whether the user's own lock ends when the last program closes the article.
+ * @type {(lock: Lock) => boolean}
+ */
+export const endsOnClosing = ({ lasting, untilOpened }) => !lasting || Boolean(untilOpened);
+
 /** @type {(board: Board) => Conflict[]} */
 export const conflictsOf = ({ folders }) => (folders ?? []).flatMap((folder) => folder.conflicts ?? []);
 

@@ -11,8 +11,7 @@ globalThis.window = globalThis;
 globalThis.addEventListener = () => {};
 globalThis.matchMedia = () => new EventTarget();
 
-const { noticeCards, pageReducer, requestCard, send } =
-  await load(["attention.js", "state.js", "acts.js"]);
+const { noticeCards, pageReducer, requestCard, tourCard } = await load(["attention.js", "state.js"]);
 const forGuest = await load("state.js", { isSeat: true });
 
 const lead = "Articles/lead.md";
@@ -83,11 +82,19 @@ test("an alert about a kept save leads to the earlier versions", () => {
   assert.deepEqual(cards({ alerts }).map(({ choices }) => choices.map(({ verb }) => verb)), [["versions", "seen"], ["seen"]]);
 });
 
-test("a lock from Take over, Take back, Ask or Wait ends with its page, and one from Claim stays", async () => {
-  const bodyOf = async (work) => (await requestsOf(work))[0][1];
-  for (const verb of ["take", "ask", "wait"])
-    assert.deepEqual(await bodyOf(() => send("budget", verb, { desk: "city" })), { desk: "city", untilPageCloses: true });
-  assert.deepEqual(await bodyOf(() => send("budget", "claim")), {});
+test("Take back sends only the request to undo the loss", async () => {
   const [loss] = cards({ notices: [{ event: "lost", article: "budget", editorText: "Lost.", undoUntil: local("15:05") }] });
-  assert.deepEqual(await bodyOf(loss.choices[0].run), { undo: true, untilPageCloses: true });
+  assert.deepEqual(await requestsOf(loss.choices[0].run), [["/v1/locks/budget/take", { undo: true }]]);
+});
+
+test("the card of a hand-over shows the daemon's text, which says that a story is reserved", () => {
+  const editorText = "Grace gave you derby. It is reserved until you release it.";
+  const notices = [{ event: "given", article: "derby", by: grace, notice: "n", editorText }];
+  assert.deepEqual(headlines({ notices, locks: [lock("derby", ada, { reserved: true })] }), [editorText]);
+});
+
+test("the tour says to close an article only if that ends its lock", () => {
+  const advice = (fields) => tourCard(board({ locks: [lock(lead, ada, fields)] }), () => {}).advice;
+  for (const fields of [{}, { lasting: true, untilOpened: true }]) assert.match(advice(fields), /Close it when/);
+  assert.equal(advice({ lasting: true }), "It becomes yours when you begin to work on it.");
 });

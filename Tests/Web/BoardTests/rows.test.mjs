@@ -41,16 +41,16 @@ test("a search needs every word, in the id, the title or a name", () => {
   assert.deepEqual(ids({ locks, query: "linus prices" }), []);
 });
 
-test("a new story's name exists if a listed article has it as its id, file name or path", () => {
-  const yesterday = { by: grace, at: local("14:00", "2025-07-15") };
+test("a new story's name exists if a held article or a file has it as its id, file name or path", () => {
+  const [today, yesterday] = [local("14:00"), local("14:00", "2025-07-15")].map((at) => ({ by: grace, at }));
   const room = board({
     folders: [folder([file(lead, "09:00")])], locks: [lock("Café", grace)],
-    past: new Map([["budget", yesterday]]), query: "budget",
+    past: new Map([["budget", yesterday], ["weather", today], [lead, today]]), query: "budget",
   });
   for (const name of ["Lead", "lead.md", lead, "/srv/Articles/lead.md"])
     assert.equal(existingArticle(room, name), lead, name);
   assert.equal(existingArticle(room, "cafe"), "Café");
-  for (const name of ["", "lea", "budget"])
+  for (const name of ["", "lea", "budget", "weather", "Weather"])
     assert.equal(existingArticle(room, name), undefined, name);
 });
 
@@ -62,6 +62,14 @@ test("only a confirmed lock of the user's own can be reserved, and its row then 
   const others =
     [own({ reserved: true }), own({ state: "unverified" }), own({}, agent), graces({})];
   assert.deepEqual(others.filter(({ verbs }) => verbs.includes("reserve")), []);
+});
+
+test("the menu of an own lock offers Claim only beside Reserve, and only if closing would end the lock", () => {
+  const offersClaim = (fields, holder = ada) => row({ locks: [lock("budget", holder, fields)] }).verbs.indexOf("claim") > 0;
+  assert.deepEqual([{}, { lasting: true, untilOpened: true }].map((fields) => offersClaim(fields)), [true, true]);
+  for (const fields of [{ lasting: true }, { lasting: true, reserved: true }, { state: "unverified" }])
+    assert.equal(offersClaim(fields), false, JSON.stringify(fields));
+  assert.equal(offersClaim({}, { ...ada, agent: "linter" }), false);
 });
 
 test("only an id in a folder, the reader's or a colleague's, is said to have no file", () => {

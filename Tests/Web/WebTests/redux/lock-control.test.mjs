@@ -129,7 +129,7 @@ const losses = {
     page.control.noteInput();
     page.cms.newsroom.join("Linus").take("budget");
     await pass();
-    const body = JSON.stringify({ undo: true, untilPageCloses: true });
+    const body = JSON.stringify({ undo: true });
     await ada.daemon.fetch("/v1/locks/budget/take", { method: "POST", body, signal: new AbortController().signal });
     await pass(5000);
     const { state, text } = page.control.view;

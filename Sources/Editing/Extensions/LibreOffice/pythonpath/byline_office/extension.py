@@ -18,7 +18,7 @@ from .focus import focus_opened
 from .languages import set_language
 from .loading import LoadPlan, plan_load
 from .main_thread import MainThread
-from .office import EventListener, controllers_of, format_of, service, value_of
+from .office import EventListener, controllers_of, format_of, is_being_reloaded, service, value_of
 from .opening import OpenInterceptor
 from .server import Reply, Server
 
@@ -135,7 +135,9 @@ class Extension(unohelper.Base, XTerminateListener):
         elif name == "OnSaveAsDone":
             self._did_save_as(model)
         elif name == "OnUnload" and (document := self._document_of(model)) and not document.is_working:
-            self._server.notify("textDocument/didClose", {"textDocument": {"uri": document.url}})
+            # A reload can take seconds, and closing the document would end its lock meanwhile.
+            if not is_being_reloaded(model):
+                self._server.notify("textDocument/didClose", {"textDocument": {"uri": document.url}})
             self._remove(document)
 
     def _did_create_view(self, model: Any) -> None:

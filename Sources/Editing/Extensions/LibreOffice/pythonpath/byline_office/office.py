@@ -64,6 +64,13 @@ def controllers_of(model: Any) -> list[Any]:
     return [controller for controller in model.getControllers() if controller.getFrame()]
 
 
+def is_being_reloaded(model: Any) -> bool:
+    """File > Reload loads a second model of the file, and gives it the window when the first has unloaded."""
+    return any(
+        other != model and other.getURL() == model.getURL() and not controllers_of(other)
+        for other in service("frame.GlobalEventBroadcaster"))
+
+
 def is_spreadsheet(model: Any) -> bool:
     return bool(model.supportsService("com.sun.star.sheet.SpreadsheetDocument"))
 

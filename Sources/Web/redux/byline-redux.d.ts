@@ -205,7 +205,7 @@ export interface ArticleStatus {
    * - `mine`: the user holds it, in this tab or elsewhere. Only `isMine` says whether the user may type.
    * - `needsText`: the user holds it, but this tab lacks its current text, for example after waiting in line. Load the
    *   text, and then start the article with `{ revision, latest: true }`.
-   * - `editing`: a colleague holds it.
+   * - `editing`: a colleague holds it. The label of a reserved story says so, unless it has unsaved changes.
    * - `gone`: that colleague has left or crashed, and the lock lasts a little longer.
    * - `reserved`: that colleague has reserved it, and is offline. The lock can last for days.
    * - `offline`: the colleague's machine is off, and has or may have unsaved changes.
@@ -291,8 +291,8 @@ export const matchers: {
  * unchecked. Of the rest of the action, only the type stays, and `error` as true.
  *
  * For a thunk, `share` is called with each action that has a payload or flat fields. Others are sent without a call.
- * An action of `createAsyncThunk` also keeps its `meta`, so colleagues get the thunk's argument as `meta.arg`. If that
- * `meta` has a plain credential, the action fails.
+ * Of the `meta` of a `createAsyncThunk`, stores then get only `requestId`, `requestStatus`, `aborted`, `condition` and
+ * `rejectedWithValue`. No store gets `meta.arg`, not even this one.
  */
 export function emitAction<Creator extends (...values: any[]) => any>(
   actionCreator: Creator, share?: (action: any) => unknown): Creator;
@@ -533,7 +533,7 @@ export interface Options {
    * did save.
    *
    * While no daemon answers, `open` and `whileHolding` go on without a lock by themselves, unless the page last saw a
-   * colleague holding the article.
+   * colleague holding the article. A proxy's 502, 503 or 504 without JSON counts as no answer.
    */
   serverChecksBase?: boolean;
   /**
@@ -629,11 +629,25 @@ export interface ArticleOptions<Text = unknown, ID = string> {
   save?(id: ID, text: Text, permit: ArticlePermit): Promise<Revision | { revision: Revision; text?: Text }>;
   /**
    * Called for a value that the user and the CMS have changed differently. The first call has the whole text and the
-   * path "", and later ones have a field and a path such as "seo.title". Return the merged value, or undefined for the
-   * default, or throw for a conflict. By default, objects are merged by field, and strings and arrays conflict.
-   * It must not be asynchronous.
+   * path "", and later ones have a top-level field and its name. Only inside the fields of `mergeInside` are there longer
+   * paths, such as "body.content". Return the merged value, or undefined for the default, or throw for a conflict.
+   *
+   * By default, a text that is an object is merged by its top-level fields, unless it has the `entityMap` of Draft.js.
+   * Any other value conflicts. It is not called for the changes that `save` returns, and must not be asynchronous.
    */
   merge?(base: any, mine: any, theirs: any, path: string): unknown;
+  /**
+   * The top-level fields whose lines or items are merged, or true if the whole text is such a value. Two changes merge
+   * if an unchanged line or item, which occurs only once, lies between them. An object merges only if the two sides
+   * differ in one member. integrator/Merging.md lists the formats for which that is safe.
+   */
+  mergeInside?: readonly string[] | true;
+  /**
+   * For an article that the CMS does not have yet. The id only names the draft, and `load` returns a template, whose
+   * revision is ignored. There is no lock and no autosave. `save` creates the article, even without changes, and its
+   * permit has the token 0 and no revision. The form is read-only during and after that, so open the real id then.
+   */
+  isNew?: boolean;
   /** Claims nothing, and follows the saves of whoever holds the article. */
   read?: boolean;
   /** Names the article on colleagues' boards, in messages and in `drafts`. The boards get it when the article is opened. */
@@ -641,8 +655,9 @@ export interface ArticleOptions<Text = unknown, ID = string> {
   /** With false, drafts stay in the page's memory. Otherwise they are stored unencrypted in IndexedDB, for 45 days. */
   drafts?: boolean;
   /**
-   * Saves so many milliseconds after the last change, and when the article is closed or the page is hidden. The pause
-   * doubles after each failure, up to a minute. An autosave never replaces the form's text.
+   * Saves so many milliseconds after the last change, after ten times as long during unbroken typing, and when the
+   * article is closed or the page is hidden. The pause doubles after each failure, up to a minute, until the next change.
+   * An autosave never replaces the form's text.
    */
   autosave?: number;
   /** With false, the browser does not ask before the user leaves a page with unsaved changes. */
@@ -654,20 +669,24 @@ export type OpenOptions<Text = unknown, ID = string, User = string | number> =
 /** Unsaved changes that are not in the form. No button saves them. */
 export interface ArticleDraft<Text = unknown> {
   text: Text;
-  /** The text that the draft was made from, if it is known. */
+  /** The text that the draft was made from, if it is known. A field that has stayed in the form has the user's value. */
   base: Text | undefined;
-  /** The dotted paths of the fields that the CMS has changed differently. A conflict of the whole text has none. */
+  /** The top-level fields that the CMS has changed differently. A conflict of the whole text has none. */
   conflicts: string[];
   /** When the user last changed it, as a value of `Date.now()`. */
   at: number;
 }
 export interface ArticleSnapshot<Text = unknown> {
-  /** That of `<byline-lock>`, or `reading` with the option `read`. */
+  /** That of `<byline-lock>`, or `reading` with the option `read` and once a new article is created. */
   state: "editing" | "waiting" | "locked" | "lost" | "outdated" | "offline" | "reading";
   /** Undefined until it is loaded. */
   text: Text | undefined;
   /** Rises when Byline replaces the text. An editor that keeps its own copy must then take the new one. */
   generation: number;
+  /** The same for each top-level field, as the key of its editor. No two fields have the same number. */
+  generations: { readonly [Field in (Text extends object ? keyof Text : string)]?: number };
+  /** What `load` or `save` has thrown, for as long as that failure lasts; otherwise null. */
+  error: unknown;
   mayType: boolean;
   /** Whether the text differs from the CMS's, or the result of a save is unknown. The order of keys does not count. */
   isUnsaved: boolean;
@@ -705,6 +724,8 @@ export interface OpenArticle<Text = unknown> {
    *
    * If the option `save` fails, Byline loads the text. If that has a new revision and needs no review, Byline repeats
    * a save without an `intent` once. The promise waits for both steps.
+   *
+   * A save with an `intent` sends the text that the form has at this call, and neither Byline nor its buttons repeat it.
    */
   save(details?: { intent?: string } | (object & { intent?: undefined })): Promise<ExplainedAnswer>;
   /** Returns to the last loaded or saved text, and deletes the draft of the form's changes. */
@@ -742,7 +763,7 @@ export interface BylineClient<Root = any> extends Byline<Root> {
    * - `done`: a `warning` says if the revision was not recorded, or if `serverChecksBase` let it run without a lock.
    * - `refused`: a colleague has the article.
    * - `unsaved`: the open form could not be saved, or needs a review.
-   * - `unverified`, `pending`: the daemon cannot confirm the lock.
+   * - `unverified`, `pending`: the daemon cannot confirm the lock, and the user has not chosen Edit anyway in the form.
    * - `failed`: the daemon did not answer, the id is invalid, or `action` threw `error`.
    */
   whileHolding(id: string | number, action: HeldAction, options?: { discard?: boolean }): Promise<ExplainedAnswer>;

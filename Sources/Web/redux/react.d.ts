@@ -5,8 +5,8 @@ import type {
 } from "./byline-redux.js";
 
 /**
- * Has the article open while the component is mounted: see `BylineClient.open`. A new `id`, `read`, `drafts` or `user`
- * opens it again. The other options may be new in each render.
+ * Has the article open while the component is mounted: see `BylineClient.open`. A new `id`, `read`, `isNew`, `drafts` or
+ * `user` opens it again. The other options may be new in each render.
  *
  * Without an id, it opens nothing. So pass `user ? id : null` while the login is not known yet.
  */

@@ -7,8 +7,8 @@ import { useEffect, useMemo, useSyncExternalStore } from "react";
 
 /** @type {ArticleSnapshot} */
 const unopened = {
-  state: "waiting", text: undefined, generation: 0, mayType: false, isUnsaved: false, needsReview: false,
-  isSaving: false, message: "", buttons: [], draft: null, viewers: [],
+  state: "waiting", text: undefined, generation: 0, generations: {}, error: null, mayType: false, isUnsaved: false,
+  needsReview: false, isSaving: false, message: "", buttons: [], draft: null, viewers: [],
 };
 
 // A server renders these, and so must the browser while it hydrates the page, whatever Byline knows by then.
@@ -32,12 +32,13 @@ function articleSource(byline, id, first) {
     /** @param {() => void} listener */
     subscribe(listener) {
       if (id === null || id === undefined || id === "") return () => {};
-      const { read, drafts, user } = source.options;
+      const { read, isNew, drafts, user } = source.options;
       article = byline.open(id, /** @type {OpenOptions<any, any>} */ ({
-        read, drafts, user,
+        read, isNew, drafts, user,
         get title() { return source.options.title; },
         get autosave() { return source.options.autosave; },
         get warnOnLeave() { return source.options.warnOnLeave; },
+        get mergeInside() { return source.options.mergeInside; },
         get merge() { return source.options.merge?.bind?.(source.options); },
         get load() { return source.options.load?.bind?.(source.options); },
         get save() { return source.options.save?.bind?.(source.options); },
@@ -60,7 +61,8 @@ function articleSource(byline, id, first) {
 /** @type {(byline: BylineClient, id: string | number | null | undefined, options: OpenOptions<any, any>) => object} */
 export function useArticle(byline, id, options = /** @type {any} */ ({})) {
   // A new source has no article yet, so a render never shows the last one's text.
-  const source = useMemo(() => articleSource(byline, id, options), [byline, id, options.read, options.drafts, options.user]);
+  const source = useMemo(() => articleSource(byline, id, options),
+    [byline, id, options.read, options.isNew, options.drafts, options.user]);
   useEffect(() => { source.options = options; });
   return { ...useSyncExternalStore(source.subscribe, source.getSnapshot, () => unopened), ...source.methods };
 }

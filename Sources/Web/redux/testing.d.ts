@@ -13,8 +13,8 @@ export interface TestMember {
   readonly fetch: typeof globalThis.fetch;
   /** Gives whether the article was free, or this member's already. With `reserve`, the lock outlasts `shutDown()`. */
   claim(article: string, details?: { title?: string; desk?: string; reserve?: boolean }): boolean;
-  /** Gives whether this member had it. */
-  release(article: string, details?: { revision?: Revision }): boolean;
+  /** Gives whether this member had it. With `unsaved`, the next holder is told that unsaved changes remain here. */
+  release(article: string, details?: { revision?: Revision; unsaved?: boolean }): boolean;
   /** The articles that this member reads. */
   readonly viewing: string[];
   /** Reads these articles without holding them, and no others. */
@@ -41,8 +41,13 @@ export interface TestMember {
   /** Neither hears others' actions nor is heard, until `heal()`. */
   cut(): void;
   heal(): void;
-  /** Its pages get no answer until `startDaemon()`, as on a machine without Byline. */
-  stopDaemon(): void;
+  /** While it is offline, its daemon answers, but cannot confirm any lock. A form then offers Edit anyway. */
+  setOffline(isOffline: boolean): void;
+  /**
+   * Its pages get no answer until `startDaemon()`, as on a machine without Byline. With `behindProxy`, they get a
+   * proxy's error page with the status 502.
+   */
+  stopDaemon(details?: { behindProxy?: boolean }): void;
   startDaemon(): void;
 }
 /** A tab's articles are released `grace` milliseconds after its stream closed: ten seconds, as a daemon does. */

@@ -8,7 +8,7 @@
  */
 export function createTestNewsroom({ grace = 10_000 } = {}) {
   const newsroom = { grace, members: [], locks: new Map(), lastClaims: new Map(), revisions: new Map(), stamp: 0,
-    terms: new Map(), lines: new Map() };
+    terms: new Map(), lines: new Map(), lastLocks: new Map() };
   return {
     /** A colleague, who is here from now on. */
     join: (editor) => new Member(newsroom, editor),
@@ -37,6 +37,8 @@ class Member {
   #isCut = false;
   #isGone = false;
   #isStopped = false;
+  #isBehindProxy = false;
+  #isOffline = false;
   #heard = [];
   #unheard = [];
 
@@ -68,6 +70,9 @@ class Member {
     this.#newsroom.terms.set(article, (this.#newsroom.terms.get(article) ?? 0) + 1);
     if (session) lock.sessions.add(session);
     if (reserve) lock.reserved = true;
+    const last = this.#newsroom.lastLocks.get(article);
+    if (last?.changes?.state === "unsaved") lock.unsavedWith = last.member;
+    this.#newsroom.lastLocks.set(article, lock);
     locks.set(article, lock);
     this.#tellAll("claimed", `claimed ${article}`, { article });
     this.#setPlace(article, null);
@@ -94,8 +99,11 @@ class Member {
     return true;
   }
 
-  /** Releases an article; gives whether it had it. */
-  release(article, { revision } = {}) { return this.#release(article, revision, this.#line(article)[0]); }
+  /** Releases an article; gives whether it had it. With `unsaved`, the next holder is told of unsaved changes. */
+  release(article, { revision, unsaved = false } = {}) {
+    if (unsaved) this.#report(article, "reported", { changes: "unsaved" });
+    return this.#release(article, revision, this.#line(article)[0]);
+  }
 
   #release(article, revision, next) {
     const lock = this.#newsroom.locks.get(article);
@@ -199,9 +207,16 @@ class Member {
     for (const member of this.#newsroom.members) member.#hear();
   }
 
-  /** Its pages get no answer until `startDaemon()`, as on a machine without Byline. */
-  stopDaemon() {
+  /** While it is offline, its daemon answers, but cannot confirm any lock. */
+  setOffline(isOffline) {
+    this.#isOffline = isOffline;
+    for (const article of this.#newsroom.locks.keys()) this.#refresh(article);
+  }
+
+  /** Its pages get no answer until `startDaemon()`, as on a machine without Byline, or else a proxy's error page. */
+  stopDaemon({ behindProxy = false } = {}) {
     this.#isStopped = true;
+    this.#isBehindProxy = behindProxy;
     for (const stream of [...this.#streams]) stream.fail(new TypeError("network error"));
   }
 
@@ -287,16 +302,19 @@ class Member {
   #lock(article) {
     const lock = this.#newsroom.locks.get(article);
     if (!lock) return undefined;
-    const { title, desk, context, changes, reserved, stamp, since } = lock;
+    const { title, desk, context, changes, reserved, stamp, since, unsavedWith } = lock;
     const saved = this.#newsroom.revisions.get(article);
     const lastRevision = saved
       ? { revision: saved.revision, by: this.#holder(saved.member), at: saved.at.toISOString() } : null;
     const term = this.#newsroom.terms.get(article);
     const count = this.#newsroom.members.length;
-    const state = lock.member.#isGone && !outlastsShutdown(lock) ? "orphaned" : "held";
+    const knownState = lock.member.#isGone && !outlastsShutdown(lock) ? "orphaned" : "held";
+    const state = this.#isOffline ? "unverified" : knownState;
+    const handover = unsavedWith
+      && { from: this.#holder(unsavedWith), state: "unsaved", text: `${unsavedWith.editor} has unsaved changes` };
     return { article, title, desk, state, holder: this.#holder(lock.member), term, token: stamp,
       claim: `${stamp}-${lock.member.id}`, since: since.toISOString(), established: true,
-      seenBy: { count, of: count }, line: this.#waiters(article), context, changes, reserved, lastRevision };
+      seenBy: { count, of: count }, line: this.#waiters(article), context, changes, reserved, lastRevision, handover };
   }
 
   #emission({ content, meta, by, stamp, at }, window = false) {
@@ -317,6 +335,7 @@ class Member {
 
   /** Stands for `fetch` in a store of this member's. */
   fetch = async (address, { method = "GET", body, signal } = {}) => {
+    if (this.#isStopped && this.#isBehindProxy) return new Response("<h1>502 Bad Gateway</h1>", { status: 502 });
     if (this.#isStopped) throw new TypeError("fetch failed");
     const { pathname, searchParams } = new URL(address, "http://localhost");
     const [, , subject, name, verb] = pathname.split("/").map(decodeURIComponent);
@@ -396,6 +415,7 @@ class Member {
     if (!lock) return json(409, { outcome: "free", text: `nobody holds ${article}` });
     const text = `${lock.holder.editor} holds ${article}`;
     if (claim ? claim !== lock.claim : !lock.holder.self) return json(409, { outcome: "stale", lock, text });
+    if (this.#isOffline) return json(409, { outcome: "unverified", lock, text: `your lock of ${article} is not confirmed` });
     const isStale = revision && lock.lastRevision && revision !== lock.lastRevision.revision;
     return json(isStale ? 409 : 200, { outcome: isStale ? "staleCopy" : "current", lock, text });
   }

@@ -1,7 +1,7 @@
 // Action creators and matchers.
 
 import { isObject } from "./details.js";
-import { credentialIn, sharedPart, skippingEmptyActions } from "./sharing.js";
+import { sharedPart, skippingEmptyActions } from "./sharing.js";
 
 /** @import { EditingDetails, Locking, Revision } from "../byline-redux.js" */
 
@@ -115,6 +115,15 @@ export function emitAction(actionCreator, share) {
   return Object.assign(emitting, actionCreator, type === undefined ? {} : { type, match, toString: () => type });
 }
 
+/** The reducers and matchers of a `createAsyncThunk` need these. The rest of its meta may be private, such as `arg`. */
+const thunkStatusNames = ["requestId", "requestStatus", "aborted", "condition", "rejectedWithValue"];
+
+/** @param {any} meta */
+function thunkStatus(meta) {
+  if (!meta?.requestId || !meta.requestStatus) return {};
+  return Object.fromEntries(Object.entries(meta).filter(([name]) => thunkStatusNames.includes(name)));
+}
+
 /** @type {(action: any, share: Locking["share"]) => any} */
 function markForEmission(action, share) {
   if (typeof action === "function") {
@@ -122,8 +131,6 @@ function markForEmission(action, share) {
       action((/** @type {any} */ inner) => dispatch(markForEmission(inner, skippingEmptyActions(share))), ...rest);
   }
   const shared = sharedPart(action, share);
-  // The reducers and matchers of a `createAsyncThunk` need its meta. `share` has not chosen that, so it is checked.
-  const thunkMeta = action.meta?.requestId && action.meta.requestStatus ? action.meta : {};
-  const isShared = (share !== undefined || action.meta?.byline?.isShared) && !credentialIn(thunkMeta);
-  return { ...shared, meta: { ...shared.meta, ...thunkMeta, byline: { emit: true, ...(isShared && { isShared }) } } };
+  const isShared = share !== undefined || action.meta?.byline?.isShared;
+  return { ...shared, meta: { ...shared.meta, ...thunkStatus(action.meta), byline: { emit: true, ...(isShared && { isShared }) } } };
 }

@@ -1,8 +1,10 @@
 // The text of one opening: its state, the value that the app shows, and its drafts. It knows nothing of locks.
 
 import { randomID } from "./async.js";
-import { isEqualJSON, jsonCopy } from "./merge.js";
+import { FormValue } from "./form-value.js";
+import { isEqualJSON, jsonCopy } from "./json.js";
 import { articleID } from "./selectors.js";
+import { withServerChanges } from "./server-changes.js";
 import {
   afterRevert, afterSending, afterStoring, afterTyping, outgoingText, rebase, recognizedAsOwn, showingNormalized,
   storedText, unchangedState,
@@ -10,12 +12,12 @@ import {
 
 /** @import { ArticleDraft } from "../byline-redux.js" */
 /** @import { DraftStore } from "./draft-store.js" */
-/** @import { MergeRule } from "./merge.js" */
-/** @import { StoredText, TextState, Texts } from "./text-state.js" */
+/** @import { MergeRules } from "./merge.js" */
+/** @import { Rebased, StoredText, TextState, Texts } from "./text-state.js" */
 
 /**
  * What a load may do to the form. It only offers a text that it may not apply.
- * - `replace`: anything. After a conflict, the user's text becomes a draft.
+ * - `replace`: anything. After a conflict, the user's text is also kept as a draft.
  * - `merge`: apply a clean merge.
  * - `keep`: nothing that the user would see.
  * @typedef {"replace" | "merge" | "keep"} LoadMode
@@ -26,19 +28,21 @@ import {
 /** Milliseconds after a change at which it is written. */
 const draftDelay = 500;
 
+/** @param {string[]} conflicts */
+const conflictingFields = (conflicts) => conflicts.filter((name) => name !== "");
+
 export class DraftText {
   /**
    * Undefined until the text is loaded.
    * @type {TextState | undefined}
    */
   state;
+  value = new FormValue();
   /**
-   * The app's own copy of `state.mine`, which it may change in place.
-   * @type {unknown}
+   * Earlier versions of the form's text that wait to be saved. They get the server's changes when the form does.
+   * @type {Set<{mine: unknown}>}
    */
-  value;
-  /** Rises whenever the value is replaced by one that the user has not typed. */
-  generation = 0;
+  waiting = new Set();
   /** Counts the loads that have brought somebody else's changes. */
   foreignLoads = 0;
   /** Whether the user has changed, saved or reverted the text. */
@@ -68,7 +72,7 @@ export class DraftText {
 
   /**
    * @param {DraftStore} store
-   * @param {{user: string, id: string | number, title: () => string | undefined, merge: MergeRule}} host
+   * @param {{user: string, id: string | number, title: () => string | undefined, rules: () => MergeRules}} host
    */
   constructor(store, host) {
     this.#store = store;
@@ -91,7 +95,7 @@ export class DraftText {
     if (mine === undefined) throw new TypeError("setText needs a JSON value; for an empty text, pass \"\" or null");
     if (!this.state || mine === this.state.mine) return false;
     this.state = afterTyping(this.state, mine);
-    this.value = value;
+    this.value.text = value;
     this.isTouched = true;
     this.#changedAt = Date.now();
     this.#timer ??= setTimeout(() => this.write(), draftDelay);
@@ -110,21 +114,23 @@ export class DraftText {
     this.#enter(afterRevert(this.state));
   }
 
-  /** Deletes the first draft beside the text. */
-  discard() { this.#store.replace(this.#id, this.beside.shift()?.key); }
+  /** Deletes a draft beside the text, by default the one that is shown. */
+  discard(draft = this.beside[0]) {
+    this.beside = this.beside.filter((one) => one !== draft);
+    this.#store.replace(this.#id, draft?.key);
+  }
 
   // MARK: Saves and loads
 
   /**
-   * @param {TextState} state the one that is to be saved; the user may have typed since
+   * @param {unknown} mine the form's text that is to be saved; the user may have typed since
    * @returns {{text: unknown, finish: (stored: StoredText) => void}} the text to transmit, and what takes the answer
    */
-  beginSave(state) {
-    const text = outgoingText(state, this.#host.merge);
+  beginSave(mine) {
     if (!this.isUnsaved) this.#changedAt = Date.now();
-    const { base, sent } = this.#enter(afterSending(this.state ?? state, state.mine));
+    const { base, sent } = this.#enter(afterSending(/** @type {TextState} */ (this.state), mine));
     return {
-      text,
+      text: outgoingText({ base, mine }),
       finish: (stored) => {
         // After a revert or a timeout, a load decides what the form shows.
         if (this.state?.base !== base || this.state.sent !== sent) return;
@@ -135,7 +141,7 @@ export class DraftText {
   }
 
   showNormalized() {
-    if (this.state?.base.normalized !== undefined) this.#enter(showingNormalized(this.state, this.#host.merge));
+    if (this.state?.base.normalized !== undefined) this.#enterFromCMS(showingNormalized(this.state));
   }
 
   /**
@@ -144,30 +150,38 @@ export class DraftText {
    */
   load(theirs, mode) {
     const before = this.state;
-    const { merge } = this.#host;
-    const own = before && mode === "keep" && recognizedAsOwn(before, theirs, merge);
+    const own = before && mode === "keep" && recognizedAsOwn(before, theirs);
     if (own) return void this.#enter(own);
-    const { state, conflicts, isForeign } = before
-      ? rebase(before, theirs, merge) : { state: unchangedState(theirs), conflicts: [], isForeign: true };
-    const isConflict = conflicts.length > 0;
-    const mayApply = { replace: true, merge: !isConflict, keep: !isConflict && isEqualJSON(state.mine, before?.mine) }[mode];
+    const rebased = before
+      ? rebase(before, theirs, this.#host.rules()) : { state: unchangedState(theirs), conflicts: [], isForeign: true };
+    const isClean = rebased.conflicts.length === 0;
+    const mayApply = { replace: true, merge: isClean, keep: isClean && isEqualJSON(rebased.state.mine, before?.mine) }[mode];
     if (before && !mayApply) return void (this.state = { ...before, offered: theirs, isInDoubt: false });
-    if (before && isConflict) {
-      this.write();
-      this.#putBeside({ key: this.#key, texts: before, at: this.#changedAt });
-      this.#key = undefined;
-    }
-    if (isForeign) this.foreignLoads += 1;
-    this.#enter(state);
+    if (rebased.isForeign) this.foreignLoads += 1;
+    this.#enterRebased(rebased);
     this.#compareDrafts(true);
+  }
+
+  /**
+   * After a conflict, the text's record becomes two. The form's is written first, so that a crash loses nothing.
+   * @param {Rebased} rebased
+   */
+  #enterRebased({ state, conflicts, rest }) {
+    const key = this.#key;
+    if (rest) this.#key = undefined;
+    this.#enterFromCMS(state);
+    if (rest) this.#putBeside({ key: this.#replaceRecord(key, rest), texts: rest, at: this.#changedAt }, conflicts);
+  }
+
+  /** @param {TextState} state */
+  #enterFromCMS(state) {
+    for (const save of this.waiting) save.mine = withServerChanges(this.state?.mine, state.mine, save.mine);
+    this.#enter(state);
   }
 
   /** @param {TextState} state */
   #enter(state) {
-    if (!isEqualJSON(state.mine, this.state?.mine)) {
-      this.value = jsonCopy(state.mine);
-      this.generation += 1;
-    }
+    this.value.replace(this.state?.mine, state.mine);
     this.state = state;
     this.write();
     return state;
@@ -217,42 +231,44 @@ export class DraftText {
     this.#timer = undefined;
     if (!this.state?.isUnsaved && !this.#key) return;
     const { base, mine, sent, isUnsaved } = /** @type {TextState} */ (this.state);
-    const { id, title } = this.#host;
-    const draft = { owner: this.#owner, id, title: title(), at: this.#changedAt, texts: { base, mine, sent } };
-    this.#key = this.#store.replace(this.#id, this.#key, isUnsaved ? draft : undefined);
+    this.#key = this.#replaceRecord(this.#key, isUnsaved ? { base, mine, sent } : undefined);
   }
 
-  /** @param {{key: string | undefined, texts: Texts, at: number}} draft */
-  #putBeside({ key, texts: { base, mine, sent }, at }) {
-    const shown = { text: jsonCopy(mine), base: jsonCopy(base.text), conflicts: [], at };
-    this.beside.push({ key, texts: { base, mine, sent }, shown });
+  /** @type {(key: string | undefined, texts: Texts | undefined) => string | undefined} the new record's key */
+  #replaceRecord(key, texts) {
+    const { id, title } = this.#host;
+    return this.#store.replace(this.#id, key, texts && { owner: this.#owner, id, title: title(), at: this.#changedAt, texts });
+  }
+
+  /** @type {(draft: {key: string | undefined, texts: Texts, at: number}, conflicts?: string[]) => void} */
+  #putBeside({ key, texts, at }, conflicts = []) {
+    const shown = { text: jsonCopy(texts.mine), base: jsonCopy(texts.base.text), conflicts: conflictingFields(conflicts), at };
+    this.beside.push({ key, texts, shown });
     this.beside.sort((one, other) => other.shown.at - one.shown.at);
   }
 
   /**
    * Deletes the drafts whose changes the CMS has, and finds the conflicts of the others.
-   * @param {boolean} mayRestore whether the newest one without a conflict returns into an untouched form
+   * @param {boolean} mayRestore whether the newest one that has a change without a conflict returns into an untouched form
    */
   #compareDrafts(mayRestore) {
     if (!this.state) return;
     const theirs = storedText(this.state);
-    this.beside = this.beside.filter((draft) => {
-      const { state, conflicts } = rebase(draft.texts, theirs, this.#host.merge);
-      const paths = conflicts.filter((path) => path !== "");
-      if (!isEqualJSON(paths, draft.shown.conflicts)) draft.shown = { ...draft.shown, conflicts: paths };
-      if (conflicts.length > 0) return true;
-      if (state.isUnsaved) return !(mayRestore && this.#restore(draft, state));
-      this.#store.replace(this.#id, draft.key);
-      return false;
-    });
+    for (const draft of [...this.beside]) {
+      const rebased = rebase(draft.texts, theirs, this.#host.rules());
+      const { state, rest } = rebased;
+      const conflicts = conflictingFields(rebased.conflicts);
+      if (!isEqualJSON(conflicts, draft.shown.conflicts)) draft.shown = { ...draft.shown, conflicts };
+      if (state.isUnsaved && mayRestore && !this.isTouched && !this.isUnsaved) this.#restore(draft, rebased);
+      if (!state.isUnsaved && !rest) this.discard(draft);
+    }
   }
 
-  /** @type {(draft: SideDraft, state: TextState) => boolean} */
-  #restore({ key, shown }, state) {
-    if (this.isTouched || this.isUnsaved) return false;
-    this.#key = key;
-    this.#changedAt = shown.at;
-    this.#enter({ ...state, review: { ...state.review, restoredAt: shown.at } });
-    return true;
+  /** @type {(draft: SideDraft, rebased: Rebased) => void} */
+  #restore(draft, { state, ...outcome }) {
+    this.beside = this.beside.filter((one) => one !== draft);
+    this.#key = draft.key;
+    this.#changedAt = draft.shown.at;
+    this.#enterRebased({ ...outcome, state: { ...state, review: { ...state.review, restoredAt: draft.shown.at } } });
   }
 }

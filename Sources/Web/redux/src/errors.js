@@ -24,6 +24,15 @@ export class Refused extends Error {
 /** @type {(outcome: string, text: string) => Answer} */
 export const notDone = (outcome, text) => ({ isDone: false, outcome, text });
 
+/**
+ * The words of an error that the app has thrown. An object without a message has none that a person could read.
+ * @param {any} error
+ */
+export function messageOf(error) {
+  const message = error?.message ?? error;
+  return ["string", "number"].includes(typeof message) && !String(message).includes("[object Object]") ? String(message) : "";
+}
+
 /** Whether repeating the request cannot help. */
 export const isPermanent = (/** @type {unknown} */ error) => error instanceof Refused
   && (error.code === "noRoute" || [400, 403, 413].includes(error.status));

@@ -5,7 +5,7 @@
 
 import { retryPause, sleep } from "./async.js";
 import { idProblem } from "./details.js";
-import { causeOf, notDone, translatedCause } from "./errors.js";
+import { causeOf, messageOf, notDone, translatedCause } from "./errors.js";
 import { revisionName } from "./form-base.js";
 import { lockPath } from "./http.js";
 import { asSentence, t } from "./language.js";
@@ -50,26 +50,36 @@ async function holdAndAct(parts, task) {
     if (editor.worksWithoutDaemon(id)) {
       return { ...await runAction(task, noLock), warning: "Byline does not answer, so the article was not locked" };
     }
+    const isUnconfirmed = check.outcome === "pending" || check.outcome === "unverified";
+    if (isLockWaived(parts, id) && (isUnconfirmed || check.outcome === "failed")) {
+      return { ...await runAction(task, noLock), warning: "Byline cannot confirm the lock, so the action ran without one" };
+    }
     if (cause) return check;
     const { holder, label } = articleStatus(store.state, id);
     if (holder?.self === false) return { ...check, editorText: asSentence(label) };
-    const isUnconfirmed = check.outcome === "pending" || check.outcome === "unverified";
     return isUnconfirmed ? { ...check, editorText: t("Byline cannot check whether a colleague has this article.") } : check;
   } finally {
     if (session) await editor.sessions.end(session);
   }
 }
 
+/**
+ * Whether the user has chosen Edit anyway.
+ * @type {(parts: ElementParts, id: string) => boolean}
+ */
+const isLockWaived = ({ editor }, id) => Boolean(editor.find(id)?.permits.savesWithoutLock);
+
 /** @type {(text: string) => Answer} */
 const holdingFailure = (text) => ({ ...notDone("failed", text), editorText: asSentence(translatedCause(text)) });
 
 /** @type {(parts: ElementParts, id: string, session: string) => Promise<Answer>} */
-async function holdArticle({ editor, http }, id, session) {
+async function holdArticle(parts, id, session) {
+  const { editor, http } = parts;
   const answer = await editor.sessions.post(session, lockPath(id, "claim"), { session, confirmed: true });
   if (!answer.isDone) return answer;
   for (const end = Date.now() + http.timeout; ; await sleep(retryPause(0))) {
     const check = await http.request("POST", lockPath(id, "check"), {});
-    if (check.outcome !== "pending" || Date.now() > end) return check;
+    if (check.outcome !== "pending" || isLockWaived(parts, id) || Date.now() > end) return check;
   }
 }
 
@@ -86,7 +96,7 @@ async function runAction({ id, action, form, discard }, { token = 0, claim = "" 
     if (discard) form?.revert();
     return { isDone: true, outcome: "done", text: `the action on ${id} is done`, revision };
   } catch (/** @type {any} */ error) {
-    return { ...holdingFailure(`${error?.message ?? error}`), error };
+    return { ...holdingFailure(messageOf(error) || t("The action has failed.")), error };
   } finally {
     // This precedes the report of the revision, which would make the form read-only until it has loaded that.
     await form?.reload("merge");

@@ -8,6 +8,11 @@ import { Refused, attribute, diagnose, timeoutError, watchPolicy } from "./error
 /** Milliseconds for a first request, which may wait while the browser asks the editor for permission. */
 export const permissionTimeout = 120_000;
 
+/** A daemon explains these statuses in JSON. Without that, they come from a proxy that cannot reach it. */
+const proxyStatuses = [502, 503, 504];
+
+class ProxyError extends Error {}
+
 /**
  * A response's JSON, or null if something other than the daemon answered.
  * @param {Response} response
@@ -71,6 +76,9 @@ export class HTTPClient {
       const headers = { ...init.headers, Authorization: `Bearer ${token}` };
       const sent = Date.now();
       const response = await this.#fetch(path, { ...init, headers, signal, cache: "no-store" });
+      if (proxyStatuses.includes(response.status) && await bodyOf(response.clone()) === null) {
+        throw this.attribute(new ProxyError(`a proxy answered for the daemon with status ${response.status}`));
+      }
       this.#hasConnected = true;
       this.clock.observe(response, sent);
       return read(response);
@@ -80,7 +88,7 @@ export class HTTPClient {
       return await abortable(exchange(), signal).finally(() => clearTimeout(timer));
     } catch (error) {
       const isCancelled = error instanceof DOMException && error.name === "AbortError";
-      const isExplained = isCancelled || error instanceof Refused;
+      const isExplained = isCancelled || error instanceof Refused || error instanceof ProxyError;
       if (!isExplained) await diagnose(error, this.#url, this.#hasConnected, () => this.#probe());
       throw error;
     }

@@ -4,7 +4,7 @@ import { randomID } from "./async.js";
 import { causeOf, translatedCause } from "./errors.js";
 import { lockPath } from "./http.js";
 import { asSentence, t } from "./language.js";
-import { handoverText, lockView } from "./lock-view.js";
+import { handoverText, loadFailureText, lockView } from "./lock-view.js";
 import { findEntity } from "./reducer.js";
 import { named } from "./status.js";
 
@@ -31,10 +31,6 @@ import { named } from "./status.js";
 /** The bar explains these by the lock's state. The daemon's sentence could advise a button that the bar lacks. */
 const refusalsOfLock = ["heldByOther", "unsaved", "cutOff"];
 
-/** @param {any} error */
-export const loadFailureText = (error) =>
-  asSentence(t("The text could not be loaded: {error}", { error: error?.message ?? error }));
-
 export class LockControl {
   /** Whether the editor could change the text that the form has now. */
   wasEditable = false;
@@ -51,6 +47,8 @@ export class LockControl {
   #answer = "";
   /** What became of the last holder's changes. Unlike a remark, it outlasts a failed load and a request. */
   #handoverNews = "";
+  /** Whether the first claim of `byline.open` is still to be granted, which may bring such news. */
+  #awaitsHandover = false;
   /** @type {LockProgress["loss"]} */
   #loss = null;
   #isInLine = false;
@@ -156,6 +154,7 @@ export class LockControl {
     }
     const revision = this.#element.getAttribute?.("revision") ?? undefined;
     if (!this.#element.load || hasDraft) return this.#startWithText({ title, revision });
+    this.#awaitsHandover = this.#losesNothing;
     this.#go("busy");
     const { outcome } = await this.#startWithoutText({ title });
     // She has gone on without a lock meanwhile.
@@ -397,9 +396,18 @@ export class LockControl {
     const isWarningOutdated = !isUnverified || this.#isHers;
     if (this.#step === "takeAnyway" && isWarningOutdated) this.#step = null;
     if (this.#isHers) this.#answer = "";
+    if (this.#awaitsHandover && isGranted) this.#reportUnsavedHandover();
     if (this.#isInLine && this.#parts.editor.line.turnOf(this.article)) this.#acquire({});
     else if (this.#isLoadDue && isGranted && this.#step === "load") this.#load(null);
     else this.#go(this.#step === "take" && isGranted ? null : this.#step);
+  }
+
+  /** A hand-over without unsaved changes is no news to a user who has only just opened the article. */
+  #reportUnsavedHandover() {
+    this.#awaitsHandover = false;
+    const handover = this.#open?.lock?.handover;
+    const isNews = handover && !handover.from.self && ["unsaved", "possiblyUnsaved"].includes(handover.state);
+    if (isNews) this.#handoverNews = handoverText(handover);
   }
 
   /** @param {any} event */

@@ -1,6 +1,7 @@
 // What the custom elements say and offer, as a function of the state.
 
-import { joinSentences, t } from "./language.js";
+import { messageOf } from "./errors.js";
+import { asSentence, joinSentences, t } from "./language.js";
 import { findEntity } from "./reducer.js";
 import { createSelectors } from "./selectors.js";
 import {
@@ -69,6 +70,12 @@ export function handoverText({ from, state, note }) {
   };
   if (note) return joinSentences(t("{name} left a note: “{note}”", values), results[state]);
   return results[state] ?? t("It is unknown whether {name} had unsaved changes.", values);
+}
+
+/** @param {unknown} thrown */
+export function loadFailureText(thrown) {
+  const error = messageOf(thrown);
+  return error ? asSentence(t("The text could not be loaded: {error}", { error })) : t("The text could not be loaded.");
 }
 
 const copyAdvice = () => t("Your text is still below: copy what you want to keep.");

@@ -1,8 +1,10 @@
-// Copies, compares and merges JSON values. No function here changes its arguments.
+// The three-way merge of the user's text with somebody else's. No function here changes its arguments.
 
-import { isObject } from "./details.js";
+import { hasFields, isDraftJS, isEqualJSON, jsonCopy, mapFields, ownField } from "./json.js";
+import { mergeItems } from "./merge-items.js";
 
-/** @typedef {(base: any, mine: any, theirs: any, path: string) => unknown} MergeRule the app's option `merge` */
+/** @import { ArticleOptions } from "../byline-redux.js" */
+/** @typedef {Pick<ArticleOptions, "merge" | "mergeInside">} MergeRules */
 
 /**
  * The versions of one value. A field that a version lacks is undefined.
@@ -11,118 +13,75 @@ import { isObject } from "./details.js";
  * @property {unknown} theirs
  * @property {unknown[]} bases The base comes first. `theirs` is unchanged if it equals one of these, and `mine` only if
  *   it equals all.
- * @property {unknown[]} normalized what the server has made of the base, if anything. `mine` wins against that.
  */
 
-/** A value that is nested more deeply is taken to contain itself. */
-const copyDepthLimit = 1000;
+/** The result for a value that cannot be merged. */
+const unmergeable = Symbol("conflict");
 
-/** @type {(value: unknown) => value is Record<string, unknown>} */
-const hasFields = (value) => isObject(value) && !Array.isArray(value);
-
-/** @type {(value: unknown, name: string) => unknown} */
-const ownField = (value, name) => (hasFields(value) && Object.hasOwn(value, name) ? value[name] : undefined);
+/** @type {(versions: Versions, name: string) => Versions} */
+const versionsOfField = ({ mine, theirs, bases }, name) =>
+  ({ mine: ownField(mine, name), theirs: ownField(theirs, name), bases: bases.map((base) => ownField(base, name)) });
 
 /**
- * Returns what `JSON.parse(JSON.stringify(value))` would, but shares every unchanged part with `previous`. So it
- * returns `previous` itself if the two are equal, and it never has to copy a long string.
- * @param {any} value
- * @param {unknown} [previous] an earlier result
- * @param {number} [depth]
- * @returns {unknown}
- * @throws {TypeError} if the value has a cycle or a BigInt
+ * Takes the side that has changed. If both have, it asks the app's `merge`, and then `byDefault`.
+ * @type {(versions: Versions, path: string, rules: MergeRules, byDefault: () => unknown) => unknown}
  */
-export function jsonCopy(value, previous, depth = 0) {
-  const plain = typeof value === "object" && typeof value?.toJSON === "function" ? value.toJSON() : value;
-  if (typeof plain === "string" || typeof plain === "boolean" || plain === null) return plain;
-  if (typeof plain === "number") return Number.isFinite(plain) ? plain : null;
-  if (typeof plain === "bigint") throw new TypeError("the text must be JSON, but it has a BigInt; convert that to a string");
-  if (typeof plain !== "object") return undefined;
-  if (depth > copyDepthLimit) throw new TypeError("the text must be JSON, but it contains itself; remove the cycle");
-  return Array.isArray(plain) ? copyItems(plain, previous, depth + 1) : copyFields(plain, previous, depth + 1);
-}
-
-// These two run for each keystroke, so they allocate no copy until they have found a difference.
-
-/** @type {(items: unknown[], previous: unknown, depth: number) => unknown} */
-function copyItems(items, previous, depth) {
-  const old = Array.isArray(previous) ? previous : [];
-  let copy = old === previous && old.length === items.length ? undefined : old.slice(0, items.length);
-  for (let index = 0; index < items.length; index += 1) {
-    const item = jsonCopy(items[index], old[index], depth) ?? null;
-    if (item !== old[index]) (copy ??= [...old])[index] = item;
+function mergeValue({ mine, theirs, bases }, path, { merge }, byDefault) {
+  if (bases.every((base) => isEqualJSON(mine, base))) return theirs;
+  if ([mine, ...bases].some((one) => isEqualJSON(theirs, one))) return mine;
+  try {
+    const merged = merge?.(jsonCopy(bases[0]), jsonCopy(mine), jsonCopy(theirs), path);
+    // As JSON, a promise would be an empty object, and would replace both texts.
+    if (merged instanceof Promise) return unmergeable;
+    if (merged !== undefined) return jsonCopy(merged);
+  } catch {
+    return unmergeable;
   }
-  return copy ?? old;
-}
-
-/** @type {(fields: Record<string, unknown>, previous: unknown, depth: number) => unknown} */
-function copyFields(fields, previous, depth) {
-  const names = Object.keys(fields);
-  const old = hasFields(previous) ? previous : {};
-  const oldNames = Object.keys(old);
-  /** @type {Map<string, unknown> | undefined} */
-  let changes;
-  let kept = 0;
-  for (let index = 0; index < names.length; index += 1) {
-    const name = names[index];
-    const oldField = name === oldNames[index] ? old[name] : ownField(old, name);
-    const field = jsonCopy(fields[name], oldField, depth);
-    if (field !== oldField) (changes ??= new Map()).set(name, field);
-    else if (field !== undefined) kept += 1;
-  }
-  if (!changes && kept === oldNames.length) return old;
-  const entries = names.map((name) => [name, changes?.has(name) ? changes.get(name) : ownField(old, name)]);
-  return Object.fromEntries(entries.filter(([, field]) => field !== undefined));
+  return byDefault();
 }
 
 /**
- * Ignores the order of keys.
- * @type {(one: unknown, other: unknown) => boolean}
+ * Merges a value that the option `mergeInside` names, or a part of one.
+ * @type {(versions: Versions, path: string, rules: MergeRules) => unknown}
  */
-export function isEqualJSON(one, other) {
-  if (one === other) return true;
-  if (Array.isArray(one) && Array.isArray(other)) {
-    return one.length === other.length && one.every((item, index) => isEqualJSON(item, other[index]));
-  }
-  if (!hasFields(one) || !hasFields(other)) return false;
-  const names = Object.keys(one);
-  return names.length === Object.keys(other).length && names.every((name) => isEqualJSON(one[name], ownField(other, name)));
+function mergeInsideValue(versions, path, rules) {
+  const { mine, theirs, bases } = versions;
+  return mergeValue(versions, path, rules, () => {
+    if (!hasFields(mine) || !hasFields(theirs)) return mergeItems([mine, theirs, ...bases]) ?? unmergeable;
+    // Two members may depend on each other, as the blocks and the links of Draft.js do.
+    const [name, ...others] = Object.keys({ ...theirs, ...mine })
+      .filter((one) => !isEqualJSON(ownField(mine, one), ownField(theirs, one)));
+    if (others.length > 0) return unmergeable;
+    const merged = mergeInsideValue(versionsOfField(versions, name), path ? `${path}.${name}` : name, rules);
+    return merged === unmergeable ? merged : mapFields([mine, theirs], (one) => (one === name ? merged : mine[one]));
+  });
 }
 
 /**
- * A three-way merge. Wherever it finds a conflict, the result has `mine`.
+ * Wherever it finds a conflict, the result has `theirs`.
  * @param {Versions} versions
- * @param {MergeRule} [rule]
- * @returns {{text: unknown, conflicts: string[]}} the dotted paths of the conflicts; the root's is empty
+ * @param {MergeRules} rules
+ * @returns {{text: unknown, conflicts: string[]}} the top-level fields that conflict, or "" for the whole text
  */
-export function mergeVersions(versions, rule) {
+export function mergeVersions(versions, rules) {
+  const { mine, theirs } = versions;
+  const { mergeInside } = rules;
   /** @type {string[]} */
   const conflicts = [];
 
-  /** @type {(versions: Versions, path: string[]) => unknown} */
-  function mergeAt({ mine, theirs, bases, normalized }, path) {
-    if (bases.every((base) => isEqualJSON(mine, base))) return theirs;
-    if ([mine, ...bases].some((one) => isEqualJSON(theirs, one))) return mine;
-    const conflict = () => {
-      if (!normalized.some((one) => isEqualJSON(theirs, one))) conflicts.push(path.join("."));
-      return mine;
-    };
-    try {
-      const merged = rule?.(jsonCopy(bases[0]), jsonCopy(mine), jsonCopy(theirs), path.join("."));
-      // As JSON, a promise would be an empty object, and would replace both texts.
-      if (merged instanceof Promise) return conflict();
-      if (merged !== undefined) return jsonCopy(merged);
-    } catch {
-      return conflict();
-    }
-    if (!hasFields(mine) || !hasFields(theirs)) return conflict();
-    return Object.fromEntries(Object.keys({ ...theirs, ...mine }).flatMap((name) => {
-      const field = (/** @type {unknown} */ value) => ownField(value, name);
-      const inner = { mine: field(mine), theirs: field(theirs), bases: bases.map(field), normalized: normalized.map(field) };
-      const merged = mergeAt(inner, [...path, name]);
-      return merged === undefined ? [] : [[name, merged]];
-    }));
+  /** @param {string} name */
+  function mergeField(name) {
+    const field = versionsOfField(versions, name);
+    const merged = Array.isArray(mergeInside) && mergeInside.includes(name)
+      ? mergeInsideValue(field, name, rules) : mergeValue(field, name, rules, () => unmergeable);
+    if (merged !== unmergeable) return merged;
+    conflicts.push(name);
+    return field.theirs;
   }
 
-  return { text: mergeAt(versions, []), conflicts };
+  const isForm = hasFields(mine) && hasFields(theirs) && !isDraftJS(mine);
+  const text = mergeInside === true
+    ? mergeInsideValue(versions, "", rules)
+    : mergeValue(versions, "", rules, () => (isForm ? mapFields([theirs, mine], mergeField) : unmergeable));
+  return text === unmergeable ? { text: theirs, conflicts: [""] } : { text, conflicts };
 }

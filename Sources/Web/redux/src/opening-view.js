@@ -1,12 +1,18 @@
 // What `byline.open` says and offers: the bar of <byline-lock>, and what has become of the user's text.
 
+import { messageOf, translatedCause } from "./errors.js";
 import { asSentence, dateAndTime, joinSentences, t } from "./language.js";
+import { loadFailureText } from "./lock-view.js";
 import { findEntity } from "./reducer.js";
 import { articleStatus, currentOutage, newerSaveText } from "./status.js";
 
 /** @import { ArticleSnapshot, NewsroomState } from "../byline-redux.js" */
 /** @import { LockView } from "./lock-view.js" */
 /** @import { TextState } from "./text-state.js" */
+/** @import { SaveFailure } from "./writer.js" */
+
+/** @typedef {Pick<TextState, "review" | "offered"> & Pick<ArticleSnapshot, "draft" | "mayType">} ShownText */
+/** @typedef {{load?: {error: unknown} | null, save?: SaveFailure | null}} Failures */
 
 /**
  * The view of an opening that claims nothing.
@@ -19,35 +25,61 @@ export function readingView(state, article, awaitsText) {
   return { state: "reading", text: outage?.label ?? (holder ? asSentence(label) : ""), isBrief: outage?.code === "connecting" };
 }
 
+/** @param {SaveFailure} failure */
+const saveFailureSummary = ({ hadIntent }) =>
+  (hadIntent ? t("Your last action may not have gone through.") : t("Your text was not saved."));
+
+/** @param {SaveFailure} failure */
+function saveFailureText(failure) {
+  const error = messageOf(failure.error);
+  if (!error) return joinSentences(saveFailureSummary(failure), failure.cause && asSentence(translatedCause(failure.cause)));
+  return asSentence(failure.hadIntent
+    ? t("Your last action may not have gone through: {error}", { error }) : t("Your text was not saved: {error}", { error }));
+}
+
+/** @type {(review: NonNullable<TextState["review"]>, draft: ShownText["draft"]) => string} */
+function reviewText({ restoredAt, isMerged }, draft) {
+  if (isMerged && draft?.conflicts.length) {
+    return t("Some of your changes conflict with a newer text, and are kept as a draft. Check the rest before you save it.");
+  }
+  return joinSentences(
+    // Translators: {moment} is a date with its time, such as "5 Jan, 17:30".
+    restoredAt !== undefined && t("Your unsaved changes from {moment} were restored.", { moment: dateAndTime(restoredAt) }),
+    isMerged && t("Your changes were merged with a newer text. Check the result before you save it."));
+}
+
 /**
+ * The most urgent news about the text.
+ * @type {(text: ShownText, failures: Failures) => string}
+ */
+function textNews({ review, offered, draft, mayType }, { load, save }) {
+  if (load) return loadFailureText(load.error);
+  const summary = save && saveFailureSummary(save);
+  if (offered) return joinSentences(summary, newerSaveText(true));
+  if (review && mayType) return joinSentences(summary, reviewText(review, draft));
+  if (save) return saveFailureText(save);
+  if (!draft) return "";
+  // Translators: {moment} is a date with its time, such as "5 Jan, 17:30".
+  return t("Your unsaved text from {moment} is kept as a draft: copy what you want to keep.", { moment: dateAndTime(draft.at) });
+}
+
+/**
+ * The text and the lock have one item each, so that a merge cannot hide a colleague's request.
  * @param {Pick<LockView, "text" | "choices"> & Pick<ArticleSnapshot, "state">} view
- * @param {Pick<TextState, "review" | "offered"> & Pick<ArticleSnapshot, "draft">} text
- * @param {{load?: string, save?: string}} failures
+ * @param {ShownText} text
+ * @param {Failures} failures
  * @returns {Pick<ArticleSnapshot, "message" | "buttons">}
  */
-export function openingBar(view, { review, offered, draft }, failures) {
+export function openingBar(view, text, failures) {
   const choices = new Map(view.choices);
   const isEditing = view.state === "editing";
-  const isOffered = isEditing && offered !== undefined;
-  const sentences = [failures.save, failures.load, isOffered && newerSaveText(true), view.text];
-  if (failures.save && isEditing) choices.set("save", t("Save again"));
-  if (failures.load || isOffered) choices.set("load", t("Load the current text"));
-  if (review?.restoredAt !== undefined) {
-    // Translators: {moment} is a date with its time, such as "5 Jan, 17:30".
-    sentences.push(t("Your unsaved changes from {moment} were restored.", { moment: dateAndTime(review.restoredAt) }));
-  }
-  if (review?.isMerged) {
-    sentences.push(t("Your changes were merged with a newer text. Check the result before you save it."));
-  }
-  if (review) choices.set("revert", t("Discard my changes"));
-  if (draft) {
-    // Translators: {moment} is a date with its time, such as "5 Jan, 17:30".
-    const news = t("Your unsaved text from {moment} is kept as a draft: copy what you want to keep.",
-      { moment: dateAndTime(draft.at) });
-    sentences.push(news);
-    choices.set("discard", t("Discard the draft"));
-  }
-  return { message: joinSentences(...sentences), buttons: [...choices].map(([verb, label]) => ({ verb, label })) };
+  const offered = isEditing ? text.offered : undefined;
+  if (isEditing && failures.save && !failures.save.hadIntent) choices.set("save", t("Save again"));
+  if (failures.load || offered) choices.set("load", t("Load the current text"));
+  if (text.review) choices.set("revert", t("Discard my changes"));
+  if (text.draft) choices.set("discard", t("Discard the draft"));
+  const message = joinSentences(textNews({ ...text, offered }, failures), view.text);
+  return { message, buttons: [...choices].map(([verb, label]) => ({ verb, label })) };
 }
 
 /**

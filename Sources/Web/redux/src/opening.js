@@ -4,16 +4,17 @@
 import { abortable, safely, sleep } from "./async.js";
 import { DraftText } from "./draft-text.js";
 import { recordedRevision, revisionName } from "./form-base.js";
+import { jsonCopy } from "./json.js";
 import { t } from "./language.js";
-import { LockControl, loadFailureText } from "./lock-control.js";
-import { jsonCopy } from "./merge.js";
+import { LockControl } from "./lock-control.js";
+import { NewArticle, templateRevision } from "./new-article.js";
 import { openingBar, readingView, viewersOf } from "./opening-view.js";
 import { findEntity } from "./reducer.js";
 import { articleLabel } from "./save.js";
 import { articleID } from "./selectors.js";
 import { Writer } from "./writer.js";
 
-/** @import { ArticleSnapshot, OpenOptions } from "../byline-redux.js" */
+/** @import { ArticleSnapshot, OpenOptions, SaveCallback } from "../byline-redux.js" */
 /** @import { DraftStore } from "./draft-store.js" */
 /** @import { LoadMode } from "./draft-text.js" */
 /** @import { ElementParts } from "./lock-control.js" */
@@ -50,6 +51,8 @@ export class Opening {
   #parts;
   /** @type {LockControl | undefined} */
   #control;
+  /** It takes the control's place if the article has no id yet. */
+  #newArticle;
   #ended = new AbortController();
   #lastLoad = new AbortController();
   /**
@@ -58,12 +61,17 @@ export class Opening {
    */
   #reloading = null;
   /**
+   * The load that the user has asked for, while it runs. A background load waits for it.
+   * @type {Promise<unknown> | null}
+   */
+  #requestedLoad = null;
+  /**
    * What could have changed the CMS's text when it was last loaded; null while this tab edits it.
    * @type {string | null}
    */
   #loadedAfter = null;
-  /** Why the last load has failed. */
-  #loadFailure = "";
+  /** @type {{error: unknown} | null} */
+  #loadFailure = null;
   #mayDiscard = true;
   /** It outlasts `mayType` until the text is replaced, because rich-text editors report late. */
   #acceptsText = false;
@@ -83,21 +91,25 @@ export class Opening {
     this.#options = options;
     this.#parts = parts;
     this.isReader = Boolean(options.read);
+    this.#newArticle = options.isNew && !options.read ? new NewArticle() : undefined;
     this.user = String(options.user ?? "");
     this.text = new DraftText(drafts, {
       user: this.user, id: name, title: () => this.#option("title"),
-      merge: (...values) => this.#optionsWith("merge").merge?.(...values),
+      rules: () => ({
+        merge: (...values) => this.#optionsWith("merge").merge?.(...values), mergeInside: this.#option("mergeInside"),
+      }),
     });
     this.writer = new Writer(this.text, {
-      article: this.#article, editor: parts.editor,
-      label: () => articleLabel(this.#article, this.#option("title")),
+      serverChecksBase: parts.editor.serverChecksBase,
+      runSave: (callback) => this.#runSave(callback),
+      label: () => this.#label,
       saver: () => this.#callback("save"),
-      autosave: () => this.#option("autosave"),
-      isOpen: () => this.#isOpen && !this.isReader,
-      isEditing: () => this.#control?.view.state === "editing",
+      autosave: () => (this.#newArticle ? undefined : this.#option("autosave")),
+      isOpen: () => this.#isOpen && !this.isReader && !this.isCreated,
+      isNew: () => this.#newArticle !== undefined && !this.isCreated,
+      isEditing: () => this.#newArticle !== undefined || this.#control?.view.state === "editing",
       loading: () => this.#reloading ?? this.#control?.loading,
       reload: (mode) => this.reload(mode),
-      onSave: () => this.#control?.noteSave(),
       onChange: this.#update,
     });
     this.#update();
@@ -108,6 +120,7 @@ export class Opening {
     const { signal } = this.#ended;
     signal.addEventListener("abort", store.watch(this.#update));
     if (this.isReader) return this.#update();
+    if (this.#newArticle) return void this.reload("replace");
     const host = { load: () => this.#load("replace"), isUnsaved: () => this.text.isUnsaved };
     this.#control = new LockControl(this.#article, host, this.#parts, this.#update);
     editor.yields.set(this.#article, () => this.writer.save("yield"));
@@ -117,7 +130,7 @@ export class Opening {
   end() {
     this.#ended.abort();
     this.#lastLoad.abort();
-    this.writer.postpone();
+    this.writer.timer.stop();
     this.text.write();
     this.text.setHeld(false);
     this.#parts.editor.viewing.set(this, this.#article, false);
@@ -127,7 +140,12 @@ export class Opening {
 
   get warnsOnLeave() { return this.text.isUnsaved && this.text.isTouched && this.#option("warnOnLeave") !== false; }
 
+  /** Whether this was a new article, and has been saved. */
+  get isCreated() { return this.#newArticle?.isCreated ?? false; }
+
   get #isOpen() { return !this.#ended.signal.aborted; }
+
+  get #label() { return articleLabel(this.#article, this.#option("title")); }
 
   /** @param {keyof OpenOptions} name */
   #optionsWith(name) { return this.callers.find((one) => one[name] !== undefined) ?? this.#options; }
@@ -143,6 +161,12 @@ export class Opening {
     return (...values) => Reflect.apply(callback, options, [this.#name, ...values]);
   }
 
+  /** @param {SaveCallback} callback */
+  #runSave(callback) {
+    this.#control?.noteSave();
+    return this.#newArticle?.create(this.#label, callback) ?? this.#parts.editor.save(this.#article, callback);
+  }
+
   /** @param {OpenOptions<any, any>} options */
   removeCaller(options) {
     this.callers.splice(this.callers.indexOf(options), 1);
@@ -154,8 +178,8 @@ export class Opening {
   /** @param {unknown} change the text, or a function that makes it from the last one */
   setText(change) {
     if (!this.#acceptsText) return;
-    if (!this.text.set(typeof change === "function" ? change(this.text.value) : change)) return;
-    this.writer.postpone();
+    if (!this.text.set(typeof change === "function" ? change(this.text.value.text) : change)) return;
+    this.writer.timer.noteChange();
     if (this.#isOpen) this.#control?.noteInput();
     this.#update();
   }
@@ -173,10 +197,10 @@ export class Opening {
   async press(verb) {
     if (!this.#isOpen || !this.snapshot.buttons.some((button) => button.verb === verb)) return;
     // The control's load makes the form read-only, and leaves it so if it fails.
-    const loadsInBackground = this.#isReading || this.snapshot.mayType;
+    const loadsInBackground = !this.#control || this.#isReading || this.snapshot.mayType;
     if (verb === "revert" || verb === "discard") this.#discard(verb);
-    else if (verb === "save") await this.writer.save("explicit", this.writer.failure?.intent);
-    else if (verb === "load" && loadsInBackground) await this.reload("replace");
+    else if (verb === "save") await this.writer.save("explicit");
+    else if (verb === "load" && loadsInBackground) await this.#loadOnRequest();
     else await this.#control?.press(verb);
     this.#update();
   }
@@ -192,17 +216,41 @@ export class Opening {
 
   // MARK: Loads
 
+  async #loadOnRequest() {
+    const load = this.#requestedLoad = this.#track(this.#loadUnlocked("replace"));
+    await load;
+    if (this.#requestedLoad === load) this.#requestedLoad = null;
+  }
+
   /**
-   * Loads without locking the form or closing a question of the bar.
+   * Loads in the background, without locking the form or closing a question of the bar.
    * @param {LoadMode} mode
    * @returns {Promise<unknown>} the error if it fails
    */
   reload(mode) {
-    this.#loadedAfter = this.#news;
+    const loadInTurn = async () => {
+      while (this.#requestedLoad) await this.#requestedLoad;
+      return this.#loadUnlocked(mode);
+    };
+    return this.#track(loadInTurn());
+  }
+
+  /** @param {LoadMode} mode */
+  async #loadUnlocked(mode) {
     // Nobody is typing into a text that is only read.
-    const load = this.#isReading ? this.#load("replace") : this.#control?.refresh(() => this.#load(mode));
+    if (this.#isReading) await this.#load("replace");
+    else if (this.#control) await this.#control.refresh(() => this.#load(mode));
+    else if (this.#newArticle && !this.isCreated) await this.#load(mode);
+  }
+
+  /**
+   * @param {Promise<void>} load
+   * @returns {Promise<unknown>} the error if it fails
+   */
+  #track(load) {
+    this.#loadedAfter = this.#news;
     /** @type {Promise<unknown>} */
-    const reloading = Promise.resolve(load).then(() => undefined, (error) => error).finally(() => {
+    const reloading = load.catch((error) => error).finally(() => {
       if (this.#reloading === reloading) this.#reloading = null;
     });
     return this.#reloading = reloading;
@@ -219,19 +267,19 @@ export class Opening {
     const controller = this.#lastLoad = new AbortController();
     const timer = setTimeout(() => controller.abort(new Error(t("the CMS has not answered for a minute"))), loadTimeout);
     this.#loadedAfter = this.#news;
-    this.#loadFailure = "";
+    this.#loadFailure = null;
     try {
       const loaded = await abortable(this.#fetch(controller.signal), controller.signal);
       controller.signal.throwIfAborted();
-      const { generation } = this.text;
+      const { generation } = this.text.value;
       this.text.load(loaded, mode);
-      this.#acceptsText &&= generation === this.text.generation;
+      this.#acceptsText &&= generation === this.text.value.generation;
       if (mode === "replace") this.writer.failure = null;
       return this.text.state?.offered ? undefined : loaded.revision;
     } catch (error) {
       // A save reports the failure of its own load.
       const isPartOfSave = mode !== "replace" && this.writer.saving !== undefined;
-      if (controller === this.#lastLoad && !isPartOfSave) this.#loadFailure = loadFailureText(error);
+      if (controller === this.#lastLoad && !isPartOfSave) this.#loadFailure = { error };
       throw error;
     } finally {
       clearTimeout(timer);
@@ -245,7 +293,8 @@ export class Opening {
     signal.throwIfAborted();
     const search = this.#searchDrafts();
     const { text, revision } = { ...await this.#callback("load")(signal) };
-    const loaded = { text: jsonCopy(text, this.text.state?.mine), revision: revisionName(revision) ?? "" };
+    const name = this.#newArticle ? templateRevision : revisionName(revision);
+    const loaded = { text: jsonCopy(text, this.text.state?.mine), revision: name ?? "" };
     if (loaded.text === undefined || !loaded.revision) {
       throw new TypeError("load must return { text, revision }, with a string or a number as the revision");
     }
@@ -270,7 +319,7 @@ export class Opening {
   }
 
   #follow() {
-    if (!this.#isOpen) return;
+    if (!this.#isOpen || this.#newArticle) return;
     const { editor } = this.#parts;
     const { state, choices = [] } = this.#view;
     const mayWaiveLock = choices.some(([verb]) => verb === "confirm") && !editor.find(this.#article)?.permits.isLockWaived;
@@ -300,8 +349,10 @@ export class Opening {
 
   /** @returns {Omit<LockView, "state"> & Pick<ArticleSnapshot, "state">} */
   get #view() {
-    if (!this.isReader) return this.#control?.view ?? { state: "waiting", text: "" };
-    return readingView(this.#parts.store.state, this.#article, !this.text.state && !this.#loadFailure);
+    const awaitsText = !this.text.state && !this.#loadFailure;
+    if (this.isReader) return readingView(this.#parts.store.state, this.#article, awaitsText);
+    const isReady = this.text.state !== undefined && !this.writer.saving;
+    return this.#newArticle?.view({ awaitsText, isReady }) ?? this.#control?.view ?? { state: "waiting", text: "" };
   }
 
   #update = () => {
@@ -311,13 +362,14 @@ export class Opening {
     const view = this.#view;
     const mayType = text.state !== undefined && (view.state === "editing" || Boolean(view.allowsTyping));
     this.#acceptsText ||= mayType;
-    const failures = this.#control?.isBusy ? {} : { load: this.#loadFailure, save: writer.failure?.text };
+    const failures = this.#control?.isBusy ? {} : { load: this.#loadFailure, save: writer.failure };
     // If the article has been deleted, no load succeeds, and the user still needs the draft.
     const draft = (text.state || failures.load) && text.beside[0]?.shown || null;
     const bar = this.#hides(view.isBrief) ? { ...view, text: "" } : view;
-    const { message, buttons } = openingBar(bar, { ...text.state, draft }, failures);
+    const { message, buttons } = openingBar(bar, { ...text.state, draft, mayType }, failures);
     const next = {
-      state: view.state, text: text.value, generation: text.generation, mayType, isUnsaved: text.isUnsaved,
+      state: view.state, text: text.value.text, generation: text.value.generation, generations: text.value.generations,
+      error: (failures.load ?? failures.save)?.error ?? null, mayType, isUnsaved: text.isUnsaved,
       needsReview: text.state?.review !== undefined, isSaving: writer.isSaving, message,
       buttons: keptIfEqual(last.buttons, buttons), draft,
       viewers: keptIfEqual(last.viewers, viewersOf(this.#parts.store.state, this.#article)),

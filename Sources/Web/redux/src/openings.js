@@ -4,7 +4,7 @@ import { events } from "./actions.js";
 import { safely } from "./async.js";
 import { idProblem } from "./details.js";
 import { DraftStore } from "./draft-store.js";
-import { isEqualJSON } from "./merge.js";
+import { isEqualJSON } from "./json.js";
 import { Opening } from "./opening.js";
 import { articleID } from "./selectors.js";
 
@@ -20,9 +20,12 @@ function userName(user) {
     + "Wait until the login is known, or pass a constant if the app has no logins");
 }
 
+/** @type {(id: string, options?: {read?: boolean, isNew?: boolean}) => string} */
+const sharingKey = (id, { read, isNew } = {}) => `${Boolean(read)} ${Boolean(isNew)} ${id}`;
+
 export class Openings {
   /**
-   * The newest opening of each article, and of each article that is only read.
+   * The newest opening of each article, by `sharingKey`.
    * @type {Map<string, SharedOpening>}
    */
   #shared = new Map();
@@ -93,7 +96,7 @@ export class Openings {
    * The opening in which this tab edits an article.
    * @param {string} id
    */
-  formOf(id) { return this.#shared.get(`false ${id}`)?.opening; }
+  formOf(id) { return this.#shared.get(sharingKey(id))?.opening; }
 
   /** @type {(user: string | number) => DraftList} */
   drafts(user) {
@@ -137,7 +140,7 @@ export class Openings {
     const problem = idProblem(name);
     if (problem) throw new TypeError(problem);
     if (!options.read) userName(options.user);
-    const key = `${Boolean(options.read)} ${articleID(name)}`;
+    const key = sharingKey(articleID(name), options);
     const shared = this.#join(key, name, options);
     const { opening } = shared;
     /** @type {Set<() => void>} */
@@ -169,7 +172,9 @@ export class Openings {
   #join(key, name, options) {
     const last = this.#shared.get(key);
     const drafts = options.drafts === false ? this.#passingDrafts : this.#drafts;
-    if (last?.opening.user === String(options.user ?? "") && last.drafts === drafts) {
+    // The next new article may get the same id for its draft.
+    const isFinished = last?.opening.isCreated && last.opening.callers.length === 0;
+    if (last?.opening.user === String(options.user ?? "") && last.drafts === drafts && !isFinished) {
       last.opening.callers.unshift(options);
       return last;
     }

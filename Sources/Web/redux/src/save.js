@@ -1,11 +1,11 @@
 // A save: check this tab's claim and revision, run the app's callback, record the new revision.
 
 import { Waiters } from "./async.js";
-import { causeOf, notDone } from "./errors.js";
+import { causeOf, messageOf, notDone } from "./errors.js";
 import { revisionName } from "./form-base.js";
 import { noLock } from "./permits.js";
 
-/** @import { ExplainedAnswer as Answer, Lock, SaveCallback } from "../byline-redux.js" */
+/** @import { ExplainedAnswer as Answer, Lock, Permit, SaveCallback } from "../byline-redux.js" */
 /** @import { Article } from "./article.js" */
 /** @import { SaveReport } from "./form-base.js" */
 
@@ -28,22 +28,11 @@ export async function saveArticle(article, callback, { edits, generation }) {
   const { session } = article;
   const base = article.base.revision;
   const permit = article.permits.issue(check?.lock ?? noLock, true);
-  const controller = new AbortController();
-  /** @type {Waiters<Answer | {report: SaveReport}>} */
-  const caller = new Waiters();
-  const finished = caller.add(callbackTimeout, () => {
-    controller.abort();
-    return notDone("failed", `saving ${article.label} takes more than a minute; check whether the CMS has your text`);
-  });
-  // A callback that ends after the timeout still has its revision recorded.
-  (async () => callback({ ...permit, signal: controller.signal }))().then((value) => {
-    const report = article.noteSave({ revision: revisionName(value), base, claim, session }, edits, generation);
+  const result = await runSaveCallback(article.label, callback, permit, (revision) => {
+    const report = article.noteSave({ revision, base, claim, session }, edits, generation);
     article.reconcile();
-    caller.resolve({ report });
-  }, (error) => {
-    caller.resolve({ ...notDone("failed", `${article.label} was not saved: ${error?.message ?? error}`), error });
+    return { report };
   });
-  const result = await finished;
   if ("isDone" in result) return result;
   const { report } = result;
   const warning = check ? await recordingWarning(article, report) ?? check.warning : "it was saved without a lock";
@@ -51,6 +40,32 @@ export async function saveArticle(article, callback, { edits, generation }) {
     isDone: true, outcome: "saved", text: `${article.label} is saved`, revision: report.revision ?? null,
     ...(warning ? { warning } : {}),
   };
+}
+
+/**
+ * Resolves with the result of `onSaved`, or with the answer for a failure.
+ * @template Result
+ * @param {string} label
+ * @param {SaveCallback} callback
+ * @param {Permit} permit
+ * @param {(revision: string | undefined) => Result} onSaved also called for a callback that ends after the timeout
+ * @returns {Promise<Answer | Result>}
+ */
+export function runSaveCallback(label, callback, permit, onSaved) {
+  const controller = new AbortController();
+  /** @type {Waiters<Answer | Result>} */
+  const caller = new Waiters();
+  const finished = caller.add(callbackTimeout, () => {
+    controller.abort();
+    return notDone("failed", `saving ${label} takes more than a minute; check whether the CMS has your text`);
+  });
+  (async () => callback({ ...permit, signal: controller.signal }))().then(
+    (value) => caller.resolve(onSaved(revisionName(value))),
+    (error) => {
+      const text = [`${label} was not saved`, messageOf(error)].filter(Boolean).join(": ");
+      caller.resolve({ ...notDone("failed", text), error });
+    });
+  return finished;
 }
 
 /**

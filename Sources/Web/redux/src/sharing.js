@@ -94,7 +94,7 @@ export function contextOf(action, share, warn) {
  * A part that cannot be written as JSON is not sent, and the sender says why.
  * @param {object} part
  */
-export function credentialIn(part) {
+function credentialIn(part) {
   try {
     return findCredential(asJSON(part).value);
   } catch {

@@ -161,7 +161,7 @@ function holderCode({ members }, lock) {
 }
 
 /**
- * Says why the colleague who has an active lock is not known to be editing; empty if she is.
+ * Says why the colleague who has an active lock is not known to be editing; otherwise it is empty.
  * @type {(state: NewsroomState, lock: Lock) => string}
  */
 export function absenceText(state, lock) {
@@ -169,7 +169,8 @@ export function absenceText(state, lock) {
   const code = holderCode(state, lock);
   const lastHeard = code === "unreachable" && findEntity(state.members, lock.holder.member)?.lastHeard;
   const condition = {
-    editing: "",
+    // A reservation outlasts the form, so it does not show that its holder is at work.
+    editing: lock.reserved && !hasUnsavedChanges(lock) && t("{name} has reserved this article.", holder),
     gone: t("{name} is gone.", holder),
     reserved: t("{name} has reserved this article, and is offline.", holder),
     offline: hasUnsavedChanges(lock)

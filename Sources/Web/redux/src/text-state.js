@@ -3,9 +3,11 @@
 // A load creates the state. Typing changes `mine`. A save first sets `sent`, and its answer then moves `base`. If the
 // answer never comes, `sent` stays until a load shows whether the CMS has it.
 
-import { isEqualJSON, mergeVersions } from "./merge.js";
+import { hasFields, isEqualJSON, mapFields, ownField } from "./json.js";
+import { mergeVersions } from "./merge.js";
+import { withServerChanges } from "./server-changes.js";
 
-/** @import { MergeRule } from "./merge.js" */
+/** @import { MergeRules } from "./merge.js" */
 
 /**
  * @typedef {{text: unknown, revision: string}} StoredText what the CMS has
@@ -31,15 +33,6 @@ function completed(state) {
   return { ...state, isUnsaved, review: isUnsaved ? state.review : undefined };
 }
 
-/** @type {(...texts: unknown[]) => unknown[]} */
-const definedTexts = (...texts) => texts.filter((text) => text !== undefined);
-
-/** @type {(texts: Texts, theirs: unknown, rule?: MergeRule) => {text: unknown, conflicts: string[]}} */
-function mergeInto({ base, mine, sent }, theirs, rule) {
-  const bases = definedTexts(base.text, sent);
-  return mergeVersions({ mine, theirs, bases, normalized: definedTexts(base.normalized) }, rule);
-}
-
 /** @type {(texts: Texts) => StoredText} */
 export const storedText = ({ base: { text, normalized = text, revision } }) => ({ text: normalized, revision });
 
@@ -54,9 +47,10 @@ export const afterRevert = (state) => ({ ...unchangedState(storedText(state)), i
 
 /**
  * The text that a save transmits. It includes the server's own changes, which the form may not show yet.
- * @type {(state: Texts & Pick<TextState, "offered">, rule?: MergeRule) => unknown}
+ * @type {(texts: Texts) => unknown}
  */
-export const outgoingText = (state, rule) => mergeInto(state, (state.offered ?? storedText(state)).text, rule).text;
+export const outgoingText = ({ base, mine }) =>
+  (base.normalized === undefined ? mine : withServerChanges(base.text, base.normalized, mine));
 
 /** @type {(state: TextState, sent: unknown) => TextState} */
 export const afterSending = (state, sent) => completed({ ...state, sent, isInDoubt: true, offered: undefined });
@@ -71,43 +65,68 @@ export function afterStoring({ mine, review }, saved, { text, revision }) {
 }
 
 /**
- * Puts the server's own changes into the form. `mine` wins every conflict, because nobody else has written anything.
- * @type {(state: TextState, rule?: MergeRule) => TextState}
+ * Puts the server's own changes into all three texts.
+ * @type {(state: Omit<TextState, "isUnsaved">) => TextState}
  */
-export function showingNormalized(state, rule) {
-  if (state.base.normalized === undefined) return state;
-  const base = storedText(state);
-  return completed({ ...state, base, mine: mergeInto(state, base.text, rule).text });
+export function showingNormalized(state) {
+  const { base, sent } = state;
+  const normalizedSent = sent === undefined ? undefined : outgoingText({ base, mine: sent });
+  return completed({ ...state, base: storedText(state), mine: outgoingText(state), sent: normalizedSent });
 }
 
 /**
  * Recognizes a loaded text as the form's own, and leaves the form as it is.
- * @type {(state: Texts & Pick<TextState, "review">, theirs: StoredText, rule?: MergeRule) => TextState | undefined}
+ * @type {(state: Texts & Pick<TextState, "review">, theirs: StoredText) => TextState | undefined}
  */
-export function recognizedAsOwn(state, theirs, rule) {
+export function recognizedAsOwn(state, theirs) {
   const { base, sent } = state;
   const { text: baseText = theirs.text } = base;
   if (theirs.revision === base.revision) return afterStoring(state, baseText, theirs);
-  const hasArrived = sent !== undefined && isEqualJSON(theirs.text, outgoingText({ base, mine: sent }, rule));
+  const hasArrived = sent !== undefined && isEqualJSON(theirs.text, outgoingText({ base, mine: sent }));
   return hasArrived ? afterStoring(state, sent, theirs) : undefined;
 }
+
+/**
+ * The draft that a conflict leaves. Only the fields that conflict count as its changes, so the others never return twice.
+ * @type {(texts: Texts, conflicts: string[]) => Texts}
+ */
+function conflictingPart({ base, mine, sent }, conflicts) {
+  if (conflicts.includes("")) return { base, mine, sent };
+  /** @param {unknown} text */
+  const withOtherFieldsOfMine = (text) =>
+    mapFields([text, mine].filter(hasFields), (name) => ownField(conflicts.includes(name) ? text : mine, name));
+  return {
+    base: { text: withOtherFieldsOfMine(base.text), revision: base.revision }, mine,
+    sent: sent === undefined ? undefined : withOtherFieldsOfMine(sent),
+  };
+}
+
+/**
+ * @typedef {object} Rebased
+ * @property {TextState} state It has the CMS's value wherever there is a conflict.
+ * @property {string[]} conflicts the top-level fields, or "" for the whole text
+ * @property {Texts} [rest] after a conflict, what must become a draft
+ * @property {boolean} isForeign whether the CMS's text has somebody else's changes
+ */
 
 /**
  * Merges a text of the CMS with `mine`. Every load and every restored draft passes through here.
  * @param {Texts & Pick<TextState, "review">} state Without a `base.text`, it fits only its own revision.
  * @param {StoredText} theirs
- * @param {MergeRule} [rule]
- * @returns {{state: TextState, conflicts: string[], isForeign: boolean}} After a conflict, the state has only `theirs`.
- *   `isForeign` says whether that has somebody else's changes.
+ * @param {MergeRules} [rules]
+ * @returns {Rebased}
  */
-export function rebase(state, theirs, rule) {
-  const own = recognizedAsOwn(state, theirs, rule);
-  if (own) return { state: showingNormalized(own, rule), conflicts: [], isForeign: false };
-  const { base, mine, sent } = state;
-  const isForeign = ![base.text, base.normalized, sent, mine].some((text) => isEqualJSON(text, theirs.text));
+export function rebase(state, theirs, rules = {}) {
+  const own = recognizedAsOwn(state, theirs);
+  if (own) return { state: showingNormalized(own), conflicts: [], isForeign: false };
+  const texts = showingNormalized(state);
+  const { base, mine, sent } = texts;
+  const bases = sent === undefined ? [base.text] : [base.text, sent];
+  // While a save is in doubt, the base's text in a new revision may mean that a colleague has undone that save.
+  const isForeign = ![bases.at(-1), mine].some((text) => isEqualJSON(text, theirs.text));
   const { text, conflicts } = base.text === undefined && isForeign
-    ? { text: mine, conflicts: [""] } : mergeInto(state, theirs.text, rule);
-  if (conflicts.length > 0) return { state: unchangedState(theirs), conflicts, isForeign };
+    ? { text: theirs.text, conflicts: [""] } : mergeVersions({ mine, theirs: theirs.text, bases }, rules);
   const review = isForeign ? { ...state.review, isMerged: true } : state.review;
-  return { state: completed({ base: theirs, mine: text, review }), conflicts, isForeign };
+  const rest = conflicts.length > 0 ? conflictingPart(texts, conflicts) : undefined;
+  return { state: completed({ base: theirs, mine: text, review }), conflicts, rest, isForeign };
 }

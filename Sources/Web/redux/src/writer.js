@@ -1,15 +1,14 @@
 // The saves of one opening. They run one at a time, and after a failure a load finds out what the CMS has.
 
+import { AutosaveTimer } from "./autosave-timer.js";
 import { isObject } from "./details.js";
-import { notDone, translatedCause } from "./errors.js";
+import { notDone } from "./errors.js";
 import { revisionName } from "./form-base.js";
-import { asSentence, joinSentences, t } from "./language.js";
-import { isEqualJSON, jsonCopy } from "./merge.js";
+import { isEqualJSON, jsonCopy } from "./json.js";
 import { notOpen } from "./save.js";
 
-/** @import { ArticlePermit, ExplainedAnswer as Answer, SavePermit } from "../byline-redux.js" */
+/** @import { ArticlePermit, ExplainedAnswer as Answer, SaveCallback, SavePermit } from "../byline-redux.js" */
 /** @import { DraftText, LoadMode } from "./draft-text.js" */
-/** @import { Editor } from "./editor.js" */
 /** @import { TextState } from "./text-state.js" */
 
 /**
@@ -18,31 +17,36 @@ import { notOpen } from "./save.js";
  * @typedef {object} SaveJob
  * @property {SaveKind} kind
  * @property {string | undefined} intent
- * @property {unknown} mine the form's text, which a later call must have to join this one
- * @property {number} foreignLoads their count when the save was asked for
+ * @property {unknown} mine The form's text, which a later call must have to join this one. With an intent, it stays the
+ *   text of the press.
+ * @property {boolean} wasUnsaved whether the form had changes when the save was asked for
+ * @property {number} foreignLoads their count at that time
+ * @property {string} [knownRevision] the newest one that the form had seen when it sent the text
  * @property {boolean} [hasFailed] whether the app's `save` has failed, so that a later call must try again
  *
+ * @typedef {object} SaveFailure
+ * @property {boolean} hadIntent
+ * @property {unknown} error what the app has thrown, if anything
+ * @property {string | undefined} cause Byline's own reason, unless the rest of the message gives it
+ *
  * @typedef {object} WriterHost
- * @property {string} article
- * @property {Editor} editor
+ * @property {boolean} serverChecksBase
+ * @property {(callback: SaveCallback) => Promise<Answer>} runSave calls it if the article may be saved
  * @property {() => string} label names the article in an answer
  * @property {() => (text: unknown, permit: ArticlePermit) => Promise<unknown>} saver throws without the option `save`
  * @property {() => number | undefined} autosave the option
  * @property {() => boolean} isOpen
+ * @property {() => boolean} isNew whether the CMS does not have the article yet
  * @property {() => boolean} isEditing whether the lock and the text allow a save
  * @property {() => Promise<unknown> | null | undefined} loading
  * @property {(mode: LoadMode) => Promise<unknown>} reload gives the error if it fails
- * @property {() => void} onSave
  * @property {() => void} onChange
  */
-
-/** Milliseconds up to which the pause of an autosave grows after failures. */
-const longestAutosavePause = 60_000;
 
 export class Writer {
   /**
    * The last save that has failed, while that matters.
-   * @type {{text: string, intent: string | undefined} | null}
+   * @type {SaveFailure | null}
    */
   failure = null;
   /** @type {{job: SaveJob, answer: Promise<Answer>} | null} */
@@ -52,11 +56,7 @@ export class Writer {
    * @type {Set<Promise<unknown>>}
    */
   #actions = new Set();
-  /** Saves in a row that have failed. */
-  #failures = 0;
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  #timer;
-  #isPauseOver = false;
+  timer = new AutosaveTimer(() => this.reconcile());
   #text;
   #host;
 
@@ -69,7 +69,7 @@ export class Writer {
     this.#host = host;
   }
 
-  get isSaving() { return this.#last !== null && (this.#text.isUnsaved || this.#last.job.intent !== undefined); }
+  get isSaving() { return this.#last !== null && (this.#text.isUnsaved || this.#mustSend(this.#last.job)); }
 
   /** The end of all saves that have been asked for; undefined if there are none. */
   get saving() { return this.#last?.answer; }
@@ -89,15 +89,17 @@ export class Writer {
       this.failure = null;
     }
     /** @type {SaveJob} */
-    const job = { kind, intent, mine: text.state?.mine, foreignLoads: text.foreignLoads };
+    const job = { kind, intent, mine: text.state?.mine, wasUnsaved: text.isUnsaved, foreignLoads: text.foreignLoads };
     const last = this.#last;
     if (last && !last.job.hasFailed && last.job.intent === intent && isEqualJSON(last.job.mine, job.mine)) {
       if (kind === "explicit") Object.assign(last.job, job);
       this.#host.onChange();
       return last.answer;
     }
+    if (intent !== undefined) text.waiting.add(job);
     // It begins after this call, so that a listener who calls `save` again finds it in the queue.
     const answer = Promise.resolve(last?.answer).then(() => this.#run(job)).finally(() => {
+      text.waiting.delete(job);
       if (this.#last?.job === job) this.#last = null;
       this.#host.onChange();
     });
@@ -118,24 +120,12 @@ export class Writer {
     if (this.#needsAutosave && this.#actions.size === 0 && this.#host.isEditing()) this.save("autosave");
   }
 
-  /** Makes the next `reconcile` begin the pause again. */
-  postpone() {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
-    this.#isPauseOver = false;
-  }
-
   /** Call this after every change of the text or the lock. */
   reconcile() {
-    if (!this.#text.isUnsaved && this.failure?.intent === undefined) this.failure = null;
-    if (!this.#needsAutosave || this.#last) return this.postpone();
-    if (this.#isPauseOver) return this.flush();
-    const pause = Number(this.#host.autosave());
-    const grown = Math.min(Math.max(pause, 1) * 2 ** this.#failures, longestAutosavePause);
-    this.#timer ??= setTimeout(() => {
-      this.#isPauseOver = true;
-      this.reconcile();
-    }, Math.max(pause, grown));
+    if (!this.#text.isUnsaved && !this.failure?.hadIntent && !this.#host.isNew()) this.failure = null;
+    if (!this.#needsAutosave || this.#last) this.timer.stop();
+    else if (this.timer.isDue) this.flush();
+    else this.timer.start(Number(this.#host.autosave()));
   }
 
   /**
@@ -162,20 +152,22 @@ export class Writer {
         : { isDone: true, outcome: "saved", text: `${this.#host.label()} is saved`, revision: base.revision };
       if (job.hasFailed) await this.#findsNewRevision(job);
     }
-    this.#failures = answer.isDone ? 0 : this.#failures + 1;
+    this.timer.noteResult(answer.isDone);
     if (answer.isDone && job.kind === "explicit") this.#text.showNormalized();
     return answer;
   }
+
+  /** @param {SaveJob} job */
+  #mustSend({ intent }) { return intent !== undefined || this.#host.isNew(); }
 
   /** @param {SaveJob} job */
   #reload({ kind }) { return this.#host.reload(kind === "autosave" ? "keep" : "merge"); }
 
   /** @param {SaveJob} job that has failed */
   async #findsNewRevision(job) {
-    const revision = this.#text.state?.base.revision;
     await this.#reload(job);
     const { base, offered = base } = /** @type {TextState} */ (this.#text.state);
-    return offered.revision !== revision;
+    return offered.revision !== job.knownRevision;
   }
 
   /** @type {(job: SaveJob) => Promise<Answer>} */
@@ -185,8 +177,10 @@ export class Writer {
     const error = this.#text.state?.isInDoubt && await this.#reload(job);
     // Nothing may be awaited between this loop and the save. A load that began there could bring an older text.
     while (host.loading()) await host.loading();
-    const { state } = this.#text;
-    if (!state?.isUnsaved && job.intent === undefined) {
+    const { state, foreignLoads } = this.#text;
+    // A load may have moved the changes into a draft.
+    const isOvertaken = job.wasUnsaved && foreignLoads !== job.foreignLoads;
+    if (!state?.isUnsaved && !isOvertaken && !this.#mustSend(job)) {
       return { isDone: true, outcome: "unchanged", text: `${host.label()} has no unsaved changes` };
     }
     if (!state || !host.isOpen()) return notOpen(host.label());
@@ -196,9 +190,11 @@ export class Writer {
     }
     const refusal = this.#refusalOf(job);
     if (refusal) return this.#noteAnswer(job, refusal);
-    job.mine = state.mine;
-    host.onSave();
-    const answer = await host.editor.save(host.article, (permit) => this.#transmit(job, state, permit));
+    // A save before a waiting intent must not store later typing either, because the intent's save would take that back.
+    const [press = state] = this.#text.waiting;
+    job.mine = press.mine;
+    job.knownRevision = (state.offered ?? state.base).revision;
+    const answer = await host.runSave((permit) => this.#transmit(job, state.base.revision, permit));
     job.hasFailed = !answer.isDone && this.#text.state?.isInDoubt;
     return this.#noteAnswer(job, answer);
   }
@@ -211,17 +207,18 @@ export class Writer {
       return notDone("needsReview", `${label} has changes that the user has not seen; save it again after a review`);
     }
     // The newer text may be the form's own save, which only a server that checks the base can tell.
-    const isOutdated = state?.offered !== undefined && !this.#host.editor.serverChecksBase;
+    const isOutdated = state?.offered !== undefined && !this.#host.serverChecksBase;
     return isOutdated ? notDone("staleCopy", `the CMS has a newer text of ${label}; load it first`) : null;
   }
 
-  /** @type {(job: SaveJob, state: TextState, permit: SavePermit) => Promise<string>} the new revision */
-  async #transmit({ kind, intent }, state, permit) {
+  /** @type {(job: SaveJob, base: string, permit: SavePermit) => Promise<string>} the new revision */
+  async #transmit({ kind, intent, mine }, base, permit) {
     const save = this.#host.saver();
-    const { text, finish } = this.#text.beginSave(state);
+    const { text, finish } = this.#text.beginSave(mine);
     this.#host.onChange();
     // The permit has the daemon's revision if the daemon has refused to record this one.
-    const details = { revision: state.base.revision, isYield: kind === "yield", isAutosave: kind === "autosave", intent };
+    const baseRevision = this.#host.isNew() ? null : base;
+    const details = { revision: baseRevision, isYield: kind === "yield", isAutosave: kind === "autosave", intent };
     const result = await save(jsonCopy(text), { ...permit, ...details });
     /** @type {{revision?: unknown, text?: unknown}} */
     const { revision: named, text: stored = text } = isObject(result) ? result : { revision: result };
@@ -236,21 +233,14 @@ export class Writer {
 
   /** @type {(job: SaveJob, answer: Answer) => Answer} */
   #noteAnswer({ kind, intent }, answer) {
+    const { isDone, outcome, text, error } = answer;
     // A later autosave must not hide that Publish has failed.
-    const keepsFailure = this.failure?.intent !== undefined || answer.outcome === "needsReview";
+    const keepsFailure = this.failure?.hadIntent || outcome === "needsReview";
     if (kind === "explicit" || !keepsFailure) {
-      this.failure = answer.isDone ? null : { text: this.#failureText(answer), intent };
+      const needsCause = outcome !== "needsReview" && outcome !== "staleCopy" && !("error" in answer) && this.#host.isEditing();
+      this.failure = isDone ? null : { hadIntent: intent !== undefined, error, cause: needsCause ? text : undefined };
     }
     this.#host.onChange();
     return answer;
-  }
-
-  /** @param {Answer} answer */
-  #failureText({ outcome, text, error }) {
-    const message = /** @type {Error | undefined} */ (error)?.message ?? error;
-    if (error) return asSentence(t("Your text was not saved: {error}", { error: message }));
-    // In every other case, the bar says why.
-    const needsCause = this.#host.isEditing() && outcome !== "needsReview" && outcome !== "staleCopy";
-    return joinSentences(t("Your text was not saved."), needsCause && asSentence(translatedCause(text)));
   }
 }

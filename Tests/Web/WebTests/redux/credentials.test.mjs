@@ -126,10 +126,12 @@ const asyncAction = (requestStatus, arg, fields) =>
 
 const sharingID = (action) => emitAction(() => (dispatch) => dispatch(action), ({ payload }) => payload.id)();
 
-test("share keeps the meta of an async thunk's action", async () => {
-  const action = asyncAction("fulfilled", "budget", { payload: { id: 1, jwt } });
-  const { hers, theirs } = await send(sharingID(action));
-  assert.deepEqual([hers, theirs], Array(2).fill({ type: "said", payload: 1, meta: action.meta }));
+test("with share, an async thunk's meta keeps only its status", async () => {
+  const status = { requestId: "V1StGXR8", requestStatus: "rejected", aborted: false, condition: false, rejectedWithValue: true };
+  const meta = { ...status, arg: { text: "s3cret" }, baseQueryMeta: { request: "s3cret" } };
+  const { hers, theirs, requests } = await send(sharingID({ type: "said", payload: { id: 1, jwt }, meta }));
+  assert.deepEqual([hers, theirs], Array(2).fill({ type: "said", payload: 1, meta: status }));
+  assert.doesNotMatch(requests, /s3cret/);
 });
 
 test("a thunk's action without a payload is sent without a call of share", async () => {
@@ -138,19 +140,21 @@ test("a thunk's action without a payload is sent without a call of share", async
     [{ type: "said" }],
   ]) {
     const { theirs, requests } = await send(sharingID(action));
-    assert.deepEqual([theirs.payload, theirs.meta, theirs.error], [undefined, action.meta, error]);
+    const meta = action.meta && { requestId: "V1StGXR8", requestStatus: action.meta.requestStatus };
+    assert.deepEqual([theirs.payload, theirs.meta, theirs.error], [undefined, meta, error]);
     assert.doesNotMatch(requests, /s3cret/);
   }
 });
 
-test("a credential in an async thunk's argument is not sent despite share", async () => {
+test("a credential in an async thunk's argument stops the action only without share", async () => {
   const action = asyncAction("pending", { name: "Ada", password: "s3cret" });
-  const { result, theirs, requests } = await send(sharingID(action));
+  const { result, theirs, requests } = await send(emitAction(() => (dispatch) => dispatch(action))());
   assert.deepEqual([result.type, theirs], [events.emitFailed.type, undefined]);
   assert.match(result.payload.text, /^its meta.arg.password looks like a credential.*out of the thunk's argument$/);
+  const shared = await send(sharingID(action));
   const start = await send(sharingID({ ...action, type: locking.start, payload: { id: { article: "budget" } } }));
-  assert.equal(start.result.outcome, "held");
-  assert.doesNotMatch(requests + start.requests, /s3cret/);
+  assert.deepEqual([shared.theirs.type, start.result.outcome], ["said", "held"]);
+  assert.doesNotMatch(requests + shared.requests + start.requests, /s3cret/);
 });
 
 test("share must be a function, but map may pass its index", () => {

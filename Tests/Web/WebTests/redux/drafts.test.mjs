@@ -136,16 +136,37 @@ scene("a draft is merged with a colleague's changes to other fields, and needs a
   assert.deepEqual(cms.stored.text, { title: "Theirs", body: "Mine, checked" });
 });
 
-scene("a draft with a conflict has its base and its paths, and ends when the CMS has its changes", async ({ cms, ada }) => {
+scene("a draft with a conflict has its base and its fields, and ends when the CMS has its changes", async ({ cms, ada }) => {
   const base = cms.stored.text = { title: "A", seo: { slug: "a" } };
   await typeAndCrash(ada, { title: "A", seo: { slug: "mine" } });
   cms.write({ title: "B", seo: { slug: "theirs" } });
   const form = await reopen(ada);
   const { text, at, ...rest } = form.now.draft;
-  assert.deepEqual([text.seo.slug, at > 0, rest], ["mine", true, { base, conflicts: ["seo.slug"] }]);
+  assert.deepEqual([text.seo.slug, at > 0, rest], ["mine", true, { base, conflicts: ["seo"] }]);
   form.setText({ title: "B", seo: { slug: "mine" } });
   await form.save();
   has(form, { draft: null, message: "" });
+});
+
+scene("a stored draft returns except for the field that conflicts, and never twice", async ({ cms, ada }) => {
+  cms.stored.text = { summary: "A", body: "B" };
+  const mine = { summary: "My summary", body: "My body" };
+  await typeAndCrash(ada, mine);
+  cms.write({ summary: "Theirs", body: "B" });
+  for (let visit = 0; visit < 2; visit += 1) {
+    const form = await reopen(ada, { autosave: 100 });
+    has(form, { text: { summary: "Theirs", body: "My body" }, needsReview: true });
+    const { text, base, conflicts } = form.now.draft;
+    assert.deepEqual([text, base, conflicts], [mine, { summary: "A", body: "My body" }, ["summary"]]);
+    await form.close();
+  }
+  let form = await reopen(ada);
+  await form.press("revert");
+  await form.close();
+  form = await reopen(ada);
+  assert.deepEqual([shown(form), cms.saves], [[{ summary: "Theirs", body: "B" }, false, mine], []]);
+  await form.press("discard");
+  has(form, { draft: null });
 });
 
 scene("a draft knows the save that was on its way when the tab crashed", async ({ cms, ada }) => {

@@ -107,3 +107,17 @@ test("with serverChecksBase, an action runs without a daemon, with token 0 and a
   assert.deepEqual([answer.outcome, answer.warning], ["done", "Byline does not answer, so the article was not locked"]);
   has(form, { text: { body: "New.", token: 0 }, mayType: true });
 }, { serverChecksBase: true }));
+
+test("after Edit anyway, an action runs with token 0 and a warning, unless a colleague has the article", () => withOffice(async ({ ada, linus }) => {
+  ada.member.setOffline(true);
+  const form = await ada.open();
+  const tokens = [];
+  const act = (id) => settled(form.byline.whileHolding(id, ({ token }) => void tokens.push(token)));
+  assert.equal((await act("budget")).outcome, "unverified");
+  await form.press("confirm");
+  const { outcome, warning } = await act("budget");
+  assert.deepEqual([outcome, warning], ["done", "Byline cannot confirm the lock, so the action ran without one"]);
+  assert.equal((await act("ferry")).outcome, "unverified");
+  linus.take("budget");
+  assert.deepEqual([(await act("budget")).outcome, tokens], ["refused", [0]]);
+}, { serverChecksBase: true }));

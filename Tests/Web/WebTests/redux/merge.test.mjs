@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isEqualJSON, jsonCopy } from "../../../../Sources/Web/redux/src/merge.js";
-import { rebase } from "../../../../Sources/Web/redux/src/text-state.js";
+import { isEqualJSON, jsonCopy } from "../../../../Sources/Web/redux/src/json.js";
+import { outgoingText, rebase } from "../../../../Sources/Web/redux/src/text-state.js";
 
 test("a copy equals the value's round trip through JSON, whatever the previous copy was", () => {
   const values = [
@@ -30,26 +30,31 @@ test("a copy shares its unchanged parts with the previous copy, and none with th
   assert.deepEqual([first.blocks[1].text, second.blocks[1].text], ["B", "C"]);
 });
 
-/** Returns the form's text, or the paths of the conflicts. */
-function rebased({ base, normalized, sent, mine, theirs, revision = "2" }, rule) {
+/** Returns the form's text, or the fields that conflict. */
+function rebased({ base, normalized, sent, mine, theirs, revision = "2" }, rules) {
   const texts = { base: { text: base, normalized, revision: "1" }, sent, mine };
-  const { state, conflicts } = rebase(texts, { text: theirs, revision }, rule);
+  const { state, conflicts } = rebase(texts, { text: theirs, revision }, rules);
   return conflicts.length > 0 ? { conflicts } : state.mine;
 }
 
+const conflict = { conflicts: [""] };
+
 const cases = {
   "each side's field": [{ base: { a: 1, b: 1 }, mine: { a: 2, b: 1 }, theirs: { a: 1, b: 2 } }, { a: 2, b: 2 }],
-  "nested, added and deleted fields": [
-    { base: { seo: { a: 1, b: 1 } }, mine: { seo: { b: 1, c: 1 } }, theirs: { seo: { a: 1, b: 2 }, d: null } },
-    { seo: { b: 2, c: 1 }, d: null }],
+  "added and deleted fields": [{ base: { a: 1, b: 1 }, mine: { b: 1, c: 1 }, theirs: { a: 1, b: 2, d: null } }, { b: 2, c: 1, d: null }],
+  "a caption and another picture": [
+    { base: { picture: { file: "a" } }, mine: { picture: { file: "a", caption: "A" } }, theirs: { picture: { file: "b" } } },
+    { conflicts: ["picture"] }],
+  "a root of Draft.js": [
+    { base: { blocks: [1], entityMap: {} }, mine: { blocks: [2], entityMap: {} }, theirs: { blocks: [1], entityMap: { 0: 1 } } }, conflict],
   "the same change on both sides": [{ base: "a", mine: "b", theirs: "b" }, "b"],
-  "strings": [{ base: "a", mine: "b", theirs: "c" }, { conflicts: [""] }],
+  "strings": [{ base: "a\nb\nc", mine: "A\nb\nc", theirs: "a\nb\nC" }, conflict],
   "arrays": [{ base: { tags: [] }, mine: { tags: [1] }, theirs: { tags: [2] } }, { conflicts: ["tags"] }],
   "a deleted field that the other side has changed": [{ base: { a: { b: 1 } }, mine: {}, theirs: { a: { b: 2 } } }, { conflicts: ["a"] }],
   "a save that has arrived": [{ base: "a", sent: "b", mine: "c", theirs: "b" }, "c"],
   "a save that has arrived, and that the user has undone": [{ base: "a", sent: "b", mine: "a", theirs: "b" }, "a"],
   "a save that has not arrived": [{ base: { a: 1, b: 1 }, sent: { a: 2, b: 1 }, mine: { a: 2, b: 1 }, theirs: { a: 1, b: 2 } }, { a: 2, b: 2 }],
-  "a save that a colleague may have overwritten": [{ base: "a", sent: "b", mine: "b", theirs: "c" }, { conflicts: [""] }],
+  "a save that a colleague may have overwritten": [{ base: "a", sent: "b", mine: "b", theirs: "c" }, conflict],
   "an unchanged revision": [{ base: { a: 1, b: 1 }, mine: { a: 2, b: 1 }, theirs: { a: 3, b: 3 }, revision: "1" }, { a: 2, b: 3 }],
   "a field that the server has trimmed": [
     { base: { a: "x ", b: 1 }, normalized: { a: "x", b: 1 }, mine: { a: "x y", b: 1 }, theirs: { a: "x", b: 2 } }, { a: "x y", b: 2 }],
@@ -58,15 +63,77 @@ for (const [name, [versions, expected]] of Object.entries(cases)) {
   test(`rebasing: ${name}`, () => assert.deepEqual(rebased(versions), expected));
 }
 
+/** The base, mine, theirs, the result, and a save in doubt. Each letter is a paragraph. */
+const paragraphCases = {
+  "changes with a paragraph between them": ["abc", "Abc", "abC", "AbC"],
+  "additions at both ends": ["a", "xa", "ay", "xay"],
+  "a deletion and a change": ["abc", "bc", "abC", "bC"],
+  "changes of neighbours": ["abc", "Abc", "aBc", conflict],
+  "additions in one place": ["ab", "axb", "ayb", conflict],
+  "an equal change beside others": ["abcde", "AbCde", "abCdE", conflict],
+  "a paragraph that both have added": ["abc", "xabc", "abcx", conflict],
+  "a change of a paragraph that the other side has moved": ["abcd", "bcda", "Abcd", conflict],
+  "a move that the other side's change does not touch": ["abcd", "bacd", "abcD", "bacD"],
+  "a repeated paragraph between the changes": ["a-b-", "A-b-", "a-B-", conflict],
+  "a save in doubt that has not arrived": ["abc", "xabc", "abC", "xabC", "xabc"],
+  "a save in doubt that the whole field equals": ["abc", "bC", "bc", "bC", "bc"],
+  "a deletion that equals a save in doubt, which the user has undone": ["abcd", "abcd", "bcD", conflict, "bcd"],
+};
+const paragraphFormats = { lines: (letters) => [...letters].join("\n\n"), items: (letters) => [...letters].map((text) => ({ text })) };
+for (const [name, texts] of Object.entries(paragraphCases)) {
+  test(`merging inside: ${name}`, () => {
+    for (const format of Object.values(paragraphFormats)) {
+      const [base, mine, theirs, expected, sent] = texts.map((text) => (text === conflict ? text : format(text)));
+      assert.deepEqual(rebased({ base, mine, theirs, sent }, { mergeInside: true }), expected);
+    }
+  });
+}
+
+test("mergeInside applies to the fields that it names, and to objects that differ in one member", () => {
+  const rules = { mergeInside: ["body"] };
+  const inFields = (base, mine, theirs, ...names) => {
+    const form = (value) => Object.fromEntries(names.map((name) => [name, value]));
+    return rebased({ base: form(base), mine: form(mine), theirs: form(theirs) }, rules);
+  };
+  assert.deepEqual(inFields("a\r\nb\r\nc", "A\r\nb\r\nc", "a\r\nb\r\nC\r\n", "body"), { body: "A\r\nb\r\nC\r\n" });
+  assert.deepEqual(inFields([1, 2, 3], [0, 2, 3], [1, 2, 4], "body", "crop"), { conflicts: ["crop"] });
+  const [base, mine, theirs] = [[1, 2, 3], [0, 2, 3], [1, 2, 4]].map((blocks) => ({ blocks, entityMap: {} }));
+  assert.deepEqual(inFields(base, mine, theirs, "body"), { body: { blocks: [0, 2, 4], entityMap: {} } });
+  assert.deepEqual(inFields(base, mine, { ...theirs, entityMap: { 0: "link" } }, "body"), { conflicts: ["body"] });
+  for (const other of [null, undefined, "1", {}]) assert.deepEqual(inFields(other, [0, 2], [2, 4], "body"), { conflicts: ["body"] });
+  const reordered = [{ b: 1, a: 1 }, 4];
+  assert.deepEqual(inFields([1, { a: 1, b: 1 }], [0, { a: 1, b: 1 }], [1, ...reordered], "body"), { body: [0, ...reordered] });
+});
+
+/** What was saved, what the server has made of it, the form's text, and the text of the next save. */
+const serverCases = {
+  "nested fields": [{ seo: { a: "x ", b: 1 } }, { seo: { a: "x", b: 2 } }, { seo: { a: "x y", b: 1 } }, { seo: { a: "x y", b: 2 } }],
+  "a row that was changed": [[{ name: "A " }], [{ name: "A", id: 1 }], [{ name: "A B" }], [{ name: "A B", id: 1 }]],
+  "rows that were reordered": [[{ n: 1 }, { n: 2 }], [{ n: 1, id: 1 }, { n: 2, id: 2 }], [{ n: 3 }, { n: 2 }, { n: 1 }],
+    [{ n: 3 }, { n: 2, id: 2 }, { n: 1, id: 1 }]],
+  "equal rows": [[{}, {}], [{ id: 1 }, { id: 2 }], [{}, {}, {}], [{ id: 1 }, { id: 2 }, {}]],
+  "a row that the server has dropped": [[{ n: 1 }, {}], [{ n: 1, id: 1 }], [{ n: 2 }, {}], [{ n: 2, id: 1 }, {}]],
+  "a value that the user has cleared": [[{ a: "x" }], [{ a: "X", id: 1 }], [{ a: null }], [{ a: null, id: 1 }]],
+  "a list in a row": [[{ rows: [{}] }], [{ rows: [{ id: 1 }] }], [{ rows: [{}], n: 1 }], [{ rows: [{ id: 1 }], n: 1 }]],
+  "links that the server has renumbered": [
+    { blocks: [0], entityMap: { 0: "a" } }, { blocks: [1], entityMap: { 1: "a" } }, ...Array(2).fill({ blocks: [0, 0], entityMap: { 0: "a" } })],
+};
+for (const [name, [base, normalized, mine, expected]] of Object.entries(serverCases)) {
+  test(`the server's own changes: ${name}`, () => {
+    assert.deepEqual(outgoingText({ base: { text: base, normalized }, mine }), expected);
+  });
+}
+
 test("the app's rule gets each value that both sides have changed, and may merge it, pass or throw", () => {
   const versions = { base: { n: 0, seo: { tags: [] } }, mine: { n: 1, seo: { tags: [1] } }, theirs: { n: 0, seo: { tags: [2] } } };
   const paths = [];
-  function joinTags(base, mine, theirs, path) {
+  function merge(base, mine, theirs, path) {
     paths.push(path);
     if (path === "seo.tags") return [...theirs, ...mine];
     delete mine.n;
   }
-  assert.deepEqual([rebased(versions, joinTags), paths], [{ n: 1, seo: { tags: [2, 1] } }, ["", "seo", "seo.tags"]]);
-  assert.deepEqual(rebased(versions, (base, mine, theirs, path) => (path === "seo" ? assert.fail() : undefined)), { conflicts: ["seo"] });
-  assert.deepEqual(rebased(versions, async () => "merged"), { conflicts: [""] });
+  assert.deepEqual([rebased(versions, { merge }), paths.splice(0)], [{ conflicts: ["seo"] }, ["", "seo"]]);
+  assert.deepEqual([rebased(versions, { merge, mergeInside: ["seo"] }), paths], [{ n: 1, seo: { tags: [2, 1] } }, ["", "seo", "seo.tags"]]);
+  assert.deepEqual(rebased(versions, { merge: () => assert.fail() }), conflict);
+  assert.deepEqual(rebased(versions, { merge: async () => "merged" }), conflict);
 });

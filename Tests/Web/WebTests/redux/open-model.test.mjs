@@ -1,28 +1,26 @@
-// Three tabs of two editors use `byline.open` at random: they type into several fields, save, publish and crash. Loads
-// and saves are slow, fail or lose their answers, and the server normalizes what it stores.
+// Three tabs of two editors use `byline.open` at random: they type, delete paragraphs and rows, save, publish and crash.
+// Loads and saves are slow, fail or lose their answers, and the server normalizes what it stores.
 // BYLINE_MODEL_SEEDS sets the number of seeds.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { DraftText } from "../../../../Sources/Web/redux/src/draft-text.js";
+import { Writer } from "../../../../Sources/Web/redux/src/writer.js";
 import { mayStore } from "./model-browser.mjs";
 import { pass, withOffice } from "./open-office.mjs";
+import { randomFrom } from "./random.mjs";
 
 const seeds = Number(process.env.BYLINE_MODEL_SEEDS ?? 40);
 const steps = 60;
 
-function randomFrom(seed) {
-  let state = seed * 2654435761 % 2 ** 32;
-  return (count) => {
-    state = (state * 1664525 + 1013904223) % 2 ** 32;
-    return Math.floor(state / 2 ** 32 * count);
-  };
-}
+const lineFields = ["title", "lead"];
+const paragraphsOf = ({ body }) => body.split("\n\n").filter(Boolean);
 
-const fields = ["title", "lead", "body"];
-const wordsOf = (text) => fields.flatMap((field) => text?.[field].split(" ").filter(Boolean) ?? []);
+/** Every word is typed only once in a day. */
+const wordsOf = (text) =>
+  (text ? [text.title, text.lead, text.body, ...text.rows.map(({ name }) => name)].join(" ").split(/\s+/).filter(Boolean) : []);
 
-/** One page. It has reviewed the words that its form showed when the user last typed or asked for a save. */
+/** One page. It has reviewed each text that its form showed when the user typed or asked for a save. */
 class Tab {
   reviewed = new Set();
   isAlive = true;
@@ -31,16 +29,27 @@ class Tab {
 
   get now() { return this.form.getSnapshot(); }
 
-  review() { wordsOf(this.now.text).forEach((word) => this.reviewed.add(word)); }
+  review() { this.reviewed.add(`${wordsOf(this.now.text)}`); }
 }
 
-/** A text only grows, so a save that lacks a stored word has overwritten a newer text. */
 class Day {
-  stored = { text: { title: "", lead: "", body: "", length: 0 }, revision: 1 };
-  typed = [];
+  stored = { text: { title: "", lead: "", body: [..."abcdefgh"].join("\n\n"), rows: [], length: 8 }, revision: 1 };
+  /** The form and the desk in which each word was typed. */
+  typed = new Map();
+  /** The desks at which each word was deleted. */
+  deleted = new Map();
+  everStored = new Set(wordsOf(this.stored.text));
+  /** The words whose author does not know yet that they are stored. If a colleague deletes one, it is offered for review. */
+  unconfirmed = new Set();
+  /** The words of each press of Publish that has not been sent, by its intent. */
+  presses = new Map();
+  lastID = 0;
   faults = [];
   log = [];
-  counts = { saves: 0, autosaves: 0, publications: 0, merges: 0, drafts: 0 };
+  counts = {
+    saves: 0, autosaves: 0, publications: 0, failedPublications: 0, merges: 0, paragraphMerges: 0, partialConflicts: 0,
+    drafts: 0, deletions: 0,
+  };
   isCalm = false;
 
   constructor(seed) {
@@ -65,47 +74,113 @@ class Day {
     return { text, revision };
   }
 
-  /** Trims each field, and counts the words. */
+  /** Trims each field, gives each new row an id, and counts the words. */
   store(text, writer) {
-    const trimmed = Object.fromEntries(fields.map((field) => [field, text[field].trim()]));
-    this.stored = { text: { ...trimmed, length: wordsOf(text).length }, revision: this.stored.revision + 1, ...writer };
+    const trimmed = Object.fromEntries(lineFields.map((field) => [field, text[field].trim()]));
+    const rows = text.rows.map(({ id, name }) => ({ id: id ?? ++this.lastID, name }));
+    const words = wordsOf(text);
+    this.stored = { text: { ...trimmed, body: text.body.trim(), rows, length: words.length }, revision: this.stored.revision + 1, ...writer };
+    words.forEach((word) => this.everStored.add(word));
   }
 
-  async save(tab, text, permit) {
+  fault(text, words) {
+    if (words.length > 0) this.faults.push(`${text}: ${words}`);
+  }
+
+  checkRequest(tab, words, { intent }) {
+    if (!tab.reviewed.has(`${words}`)) this.faults.push(`${tab.name} saved ${words} without a review`);
+    if (intent && this.presses.get(intent) !== `${words}`) this.faults.push(`${tab.name} published ${words} without a press`);
+    this.presses.delete(intent);
+  }
+
+  checkWrite({ desk }, text) {
+    const [words, before] = [wordsOf(text), wordsOf(this.stored.text)];
+    const isDeletedHere = (word) => this.deleted.get(word)?.has(desk);
+    this.fault("a save erased", before.filter((word) => !words.includes(word) && !isDeletedHere(word)));
+    const isBack = (word) => this.deleted.has(word) && this.everStored.has(word) && !before.includes(word);
+    this.fault("deleted words returned", words.filter((word) => isBack(word) && !this.unconfirmed.has(word)));
+    this.fault("a save doubled", words.filter((word, place) => words.indexOf(word) !== place));
+    const knowsID = (name) => this.returnsText && this.typed.has(name) && !this.unconfirmed.has(name);
+    this.fault("rows lost their ids", text.rows.filter(({ id, name }) => id === null && knowsID(name)).map(({ name }) => name));
+  }
+
+  async save(tab, form, text, permit) {
     const words = wordsOf(text);
-    const unreviewed = words.filter((word) => !tab.reviewed.has(word));
+    this.checkRequest(tab, words, permit);
     await this.travel(tab);
     if (!mayStore(this.stored, permit)) throw new Error("the CMS has a newer text");
-    const erased = wordsOf(this.stored.text).filter((word) => !words.includes(word));
-    if (erased.length > 0) this.faults.push(`a save erased ${erased}`);
-    if (unreviewed.length > 0) this.faults.push(`${tab.name} saved ${unreviewed} without a review`);
+    this.checkWrite(tab, text);
     this.store(text, { form: permit.form, sequence: permit.sequence, formRevision: this.stored.revision + 1 });
     this.counts[permit.intent ? "publications" : permit.isAutosave ? "autosaves" : "saves"] += 1;
     const stored = structuredClone(this.stored);
     await this.travel(tab);
+    for (const word of words) if (this.typed.get(word)?.form === form) this.unconfirmed.delete(word);
     return this.returnsText ? stored : stored.revision;
   }
 
   open(tab) {
     const form = tab.form = tab.byline.open("budget", {
-      user: tab.desk.member.editor, autosave: this.pick([undefined, 300, 2000]),
-      load: () => this.load(tab), save: (_, text, permit) => this.save(tab, text, permit),
+      user: tab.desk.member.editor, autosave: this.pick([undefined, 300, 2000]), mergeInside: ["body", "rows"],
+      load: () => this.load(tab), save: (_, text, permit) => this.save(tab, form, text, permit),
     });
-    let wasMerged = false;
-    form.subscribe(({ message }) => {
-      const isMerged = message.includes("were merged");
-      if (isMerged && !wasMerged) this.counts.merges += 1;
-      wasMerged = isMerged;
+    let last = form.getSnapshot();
+    form.subscribe((now) => {
+      const begins = (news) => now.message.includes(news) && !last.message.includes(news);
+      const hasOwnParagraph = () => now.text.body.split(/\s+/).some((word) => word && !this.everStored.has(word));
+      if (begins("were merged")) this.counts.merges += 1;
+      if (begins("conflict with")) this.counts.partialConflicts += 1;
+      if (now.needsReview && last.isUnsaved && now.generations.body !== last.generations.body && hasOwnParagraph()) {
+        this.counts.paragraphMerges += 1;
+      }
+      last = now;
     });
   }
 
-  /** Each word ends with a space, which the server trims. */
+  /** Adds the word, with a space that the server may trim, or deletes a paragraph or a row. */
+  edit(text, word, desk) {
+    const paragraphs = paragraphsOf(text);
+    const rows = [...text.rows];
+    const field = this.pick(lineFields);
+    const place = this.random(paragraphs.length);
+    const edits = {
+      field: () => { text = { ...text, [field]: `${text[field]} ${word} ` }; },
+      paragraph: () => paragraphs.splice(place, 1, `${paragraphs[place] ?? ""} ${word} `),
+      newParagraph: () => paragraphs.splice(place, 0, word),
+      newRow: () => rows.splice(this.random(rows.length + 1), 0, { id: null, name: word }),
+      deleteParagraph: () => paragraphs.splice(place, 1),
+      deleteRow: () => rows.splice(this.random(rows.length), 1),
+    };
+    const before = wordsOf(text);
+    edits[this.pick(["field", "paragraph", ...Object.keys(edits)])]();
+    const edited = { ...text, body: paragraphs.join("\n\n"), rows };
+    for (const gone of before.filter((one) => !wordsOf(edited).includes(one))) {
+      this.deleted.set(gone, new Set([...this.deleted.get(gone) ?? [], desk]));
+      this.counts.deletions += 1;
+    }
+    return edited;
+  }
+
   type(tab) {
     if (!tab.now.mayType) return;
-    const [word, field] = [`w${this.typed.length}`, this.pick(fields)];
-    this.typed.push({ word, desk: tab.desk });
-    tab.form.setText((text) => ({ ...text, [field]: `${text[field]} ${word} ` }));
+    const { desk, form } = tab;
+    const word = `w${this.typed.size}`;
+    const text = this.edit(tab.now.text, word, desk);
+    if (wordsOf(text).includes(word)) {
+      this.typed.set(word, { desk, form });
+      this.unconfirmed.add(word);
+    }
+    const { text: before } = tab.now;
+    form.setText(text);
+    if (tab.now.text !== before) tab.review();
+  }
+
+  async askToSave(tab, intent) {
+    const words = wordsOf(tab.now.text);
     tab.review();
+    if (intent) this.presses.set(intent, `${words}`);
+    const { isDone } = await tab.form.save({ intent });
+    if (isDone) this.fault("a save was done without", words.filter((word) => !this.everStored.has(word) && !this.deleted.has(word)));
+    else if (intent) this.counts.failedPublications += 1;
   }
 
   /** The user never discards anything. */
@@ -119,18 +194,22 @@ class Day {
     const place = this.random(tabs.length);
     const tab = tabs[place];
     const { desk } = tab;
-    const save = (intent) => {
-      tab.review();
-      tab.form.save({ intent });
-    };
     const write = () => {
-      const { text, revision } = this.stored;
-      const field = this.pick(fields);
-      this.store({ ...text, [field]: `${text[field]} i${revision}` });
+      this.store(this.edit(this.stored.text, `i${this.stored.revision}`));
       return this.stored.revision;
     };
     const moves = {
-      type: () => this.type(tab), save: () => save(), publish: () => save("publish"), press: () => this.press(tab),
+      type: () => this.type(tab), press: () => this.press(tab),
+      save: () => void this.askToSave(tab),
+      publish: () => void this.askToSave(tab, `publish ${this.log.length}`),
+      hurry: async () => {
+        this.press(tab);
+        this.askToSave(tab);
+        await pass(this.pick([1, 30]));
+        this.type(tab);
+        this.askToSave(tab, `publish ${this.log.length}`);
+        this.type(tab);
+      },
       yield: () => linus.requestYield("budget"),
       import: write,
       action: () => void tab.byline.whileHolding("budget", write),
@@ -184,14 +263,14 @@ async function play(seed) {
     await pass(30_000);
     for (const desk of [ada, grace]) {
       const found = await day.findWords(desk);
-      const lost = day.typed.filter((one) => one.desk === desk && !found.includes(one.word));
-      if (lost.length > 0) day.faults.push(`${lost.map(({ word }) => word)} were lost`);
+      const isLost = (word) => day.typed.get(word).desk === desk && !found.includes(word) && !day.deleted.has(word);
+      day.fault("typed words were lost", [...day.typed.keys()].filter(isLost));
     }
   }, { serverChecksBase: seed % 2 === 0 });
   return day;
 }
 
-test("no typed word is lost, no save overwrites a newer text, and nothing unreviewed is saved", async () => {
+test("no typed word is lost, no deleted one returns, and only reviewed text is saved or published", async () => {
   const totals = {};
   for (let seed = 1; seed <= seeds; seed += 1) {
     const day = await play(seed);
@@ -201,27 +280,42 @@ test("no typed word is lost, no save overwrites a newer text, and nothing unrevi
   assert.ok(Object.values(totals).every((count) => count > seeds / 4), `too little has happened: ${JSON.stringify(totals)}`);
 });
 
-/** Each replaces `DraftText.prototype.load`, and gets the real one. */
+/** The expected fault, a method, and its replacement, which gets the object, a call of the real method, and the arguments. */
 const plantedFaults = {
-  "a load takes every revision for the form's own": [/a save erased/, (text, load, theirs) => {
+  "a load takes every revision for the form's own": [/a save erased/, DraftText, "load", (text, load, theirs) => {
     if (text.state) text.state = { ...text.state, base: { ...text.state.base, text: theirs.text, revision: theirs.revision } };
     load();
   }],
-  "a conflict leaves no draft": [/were lost/, (text, load) => {
+  "a load brings back what a colleague has deleted": [/deleted words returned/, DraftText, "load", (text, load) => {
+    const { body } = text.state?.mine ?? {};
+    load();
+    if (body !== undefined && text.isUnsaved) text.set({ ...text.state.mine, body });
+  }],
+  "a conflict leaves no draft": [/were lost/, DraftText, "load", (text, load) => {
     const { length } = text.beside;
     load();
     if (text.beside.length > length) text.discard();
   }],
-  "a merge needs no review": [/without a review/, (text, load) => {
+  "a merge needs no review": [/without a review/, DraftText, "load", (text, load) => {
     load();
     text.noteReview();
   }],
+  "a save forgets the server's changes": [/rows lost their ids/, DraftText, "beginSave", (text, begin, mine) => ({ ...begin(), text: mine })],
+  "Publish sends what was typed after its press": [/without a press/, DraftText, "set", (text, set) => {
+    const isChange = set();
+    for (const save of text.waiting) save.mine = text.state.mine;
+    return isChange;
+  }],
+  "a save that a load has overtaken is done": [/was done without/, Writer, "save", async (_, save) => {
+    const answer = await save();
+    return { ...answer, isDone: answer.isDone || answer.outcome === "needsReview" };
+  }],
 };
-for (const [name, [expected, plant]] of Object.entries(plantedFaults)) {
+for (const [name, [expected, { prototype }, method, plant]] of Object.entries(plantedFaults)) {
   test(`the model fails if ${name}`, async (context) => {
-    const { load } = DraftText.prototype;
-    context.mock.method(DraftText.prototype, "load", function (theirs, mode) {
-      plant(this, () => load.call(this, theirs, mode), theirs);
+    const real = prototype[method];
+    context.mock.method(prototype, method, function (...values) {
+      return plant(this, () => real.apply(this, values), ...values);
     });
     let faults = "";
     for (let seed = 1; seed <= 200 && !expected.test(faults); seed += 1) faults = (await play(seed)).faults.join();

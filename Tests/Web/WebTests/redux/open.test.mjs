@@ -10,8 +10,8 @@ for (const serverChecksBase of [false, true]) {
 
   scene("an article is claimed, loaded once, saved and released", async ({ cms, ada }) => {
     const form = await ada.open({ title: "Budget passes" });
-    assert.deepEqual(form.now, { state: "editing", text: "First.", generation: 1, mayType: true, isUnsaved: false,
-      needsReview: false, isSaving: false, message: "", buttons: [], draft: null, viewers: [] });
+    assert.deepEqual(form.now, { state: "editing", text: "First.", generation: 1, generations: {}, error: null, mayType: true,
+      isUnsaved: false, needsReview: false, isSaving: false, message: "", buttons: [], draft: null, viewers: [] });
     assert.deepEqual([ada.lock.title, ada.lock.changes.state, (await form.save()).outcome], ["Budget passes", "unchanged", "unchanged"]);
     for (const text of ["Second.", "Third."]) {
       form.setText(text);
@@ -124,7 +124,7 @@ for (const serverChecksBase of [false, true]) {
     cms.write("Imported.");
     assert.equal((await form.save()).isDone, false);
     has(form, { text: "Mine.", isUnsaved: true, mayType: true });
-    assert.equal(form.now.message, "Your text was not saved: the CMS has a newer text. A newer text has been saved.");
+    assert.equal(form.now.message, "Your text was not saved. A newer text has been saved.");
     await form.press("load");
     has(form, { state: "editing", text: "Imported.", generation: 2, isUnsaved: false });
     assert.deepEqual([form.now.draft.text, form.verbs], ["Mine.", ["discard"]]);
@@ -315,6 +315,71 @@ scene("a bad load or save names its cause, and loses nothing", async ({ ada }) =
   for (const id of [undefined, "", "..", {}]) assert.throws(() => ada.clients[0].open(id, { user: 1 }), /id/);
 });
 
+scene("error is what load or save threw while that failure lasts, and no message prints an object", async ({ cms, ada }) => {
+  for (const error of [{ fields: { title: "required" } }, { message: {} }, new Error({})]) {
+    let isFailing = true;
+    const unlessFailing = (request) => (...values) => (isFailing ? Promise.reject(error) : request.apply(cms, values));
+    let form = await ada.open({ load: unlessFailing(cms.load) });
+    assert.equal(form.now.error, error);
+    assert.match(form.now.message, /^The text could not be loaded\. /);
+    isFailing = false;
+    await form.press("load");
+    has(form, { error: null, mayType: true });
+    await form.close();
+
+    isFailing = true;
+    form = await ada.open({ save: unlessFailing(cms.save) });
+    form.setText((old) => `${old} More.`);
+    assert.equal((await form.save()).text, "budget was not saved");
+    form.setText((old) => `${old} Still more.`);
+    assert.deepEqual([form.now.error === error, form.now.message], [true, "Your text was not saved."]);
+    assert.equal((await settled(form.byline.whileHolding("other", () => Promise.reject(error)))).editorText, "The action has failed.");
+    isFailing = false;
+    await form.save();
+    has(form, { error: null, message: "" });
+    await form.close();
+  }
+});
+
+scene("a field keeps its generation and its identity until Byline replaces it", async ({ cms, ada }) => {
+  cms.stored.text = { title: "A", body: { blocks: ["B"] }, summary: "C" };
+  cms.normalize = (text) => ({ ...text, title: text.title.trim() });
+  const form = await ada.open();
+  const first = form.now.generations;
+  assert.equal(new Set(Object.values(first)).size, 3, "siblings need different keys");
+  const body = { blocks: ["Mine"] };
+  form.setText((old) => ({ ...old, title: "Title ", body }));
+  assert.equal(form.now.generations, first);
+  await form.save();
+  const changed = () => Object.keys(first).filter((name) => form.now.generations[name] !== first[name]);
+  assert.deepEqual([form.now.text.title, form.now.text.body === body, changed()], ["Title", true, ["title"]]);
+  form.setText((old) => ({ ...old, body: { blocks: [] } }));
+  form.revert();
+  assert.deepEqual([form.now.text.body, changed()], [{ blocks: ["Mine"] }, ["title", "body"]]);
+});
+
+scene("an opening says that the last holder has left unsaved changes, until the user saves", async ({ ada, grace, linus }) => {
+  const hers = await grace.open();
+  hers.setText("Unsaved.");
+  await pass();
+  await hers.close();
+  const form = await ada.open();
+  has(form, { mayType: true, message: "Unsaved changes by Grace remain on Grace's." });
+  form.setText("Mine.");
+  await form.save();
+  form.setText("Mine, unsaved.");
+  await pass();
+  has(form, { message: "" });
+  await form.close();
+  const again = await ada.open();
+  assert.doesNotMatch(again.now.message, /remain on/, "the user's own changes come back as a draft");
+  await again.press("revert");
+  await again.close();
+  linus.claim("budget");
+  linus.release("budget", { unsaved: true });
+  has(await ada.open(), { message: "Unsaved changes by Linus remain on Linus's." });
+});
+
 scene("user is required, except for reading", async ({ ada }) => {
   for (const user of [undefined, null, "", { id: 1 }]) {
     await assert.rejects(ada.open({ user }), { name: "TypeError", message: /pass a constant if the app has no logins/ });
@@ -376,6 +441,24 @@ withServerCheck("a machine without a daemon loads, saves, publishes and keeps dr
   await pass(6000);
   has(form, { state: "editing", text: "Third.", message: "" });
   assert.equal(ada.lock.holder.editor, "Ada");
+});
+
+withServerCheck("a proxy's error page means that no daemon answers", async ({ cms, ada }) => {
+  const form = await ada.open();
+  ada.member.stopDaemon({ behindProxy: true });
+  await pass(3000);
+  has(form, { state: "editing", mayType: true, message: noLockWarning });
+  form.setText("Second.");
+  assert.deepEqual([(await form.save()).outcome, cms.permits[0].token], ["saved", 0]);
+  has(await ada.open({}, ada.tab()), { text: "Second.", mayType: true, message: noLockWarning });
+});
+
+withServerCheck("the daemon's own 503, and another status without JSON, are still refusals", async ({ ada }) => {
+  for (const [status, body] of [[503, '{"error": "limit", "detail": "too many streams"}'], [500, "Oops"]]) {
+    const byline = ada.tab({ fetch: async () => new Response(body, { status }) });
+    const form = await ada.open({}, byline);
+    assert.deepEqual([byline.getState().byline.connection.status, form.now.mayType], ["refused", false]);
+  }
 });
 
 withServerCheck("without a daemon, a failed load is repeated only by its button", async ({ cms, ada }) => {

@@ -77,6 +77,24 @@ scene("a form waits for its login, and uses the options of its last render", asy
   assert.equal(cms.stored.text, "First. More.");
 });
 
+scene("a new article is created, and then opened under the same id with mergeInside", async ({ ada, cms, show, now }) => {
+  const options = { id: "budget", load: cms.load.bind(cms), save: cms.save.bind(cms), mergeInside: true };
+  const create = async (_, text) => {
+    cms.write(text);
+    return cms.stored.revision;
+  };
+  await show({ ...options, isNew: true, load: async () => ({ text: "", revision: 0 }), save: create });
+  now().setText("A\nB\nC");
+  await settled(now().save());
+  assert.deepEqual([now().mayType, ada.lock], [false, undefined]);
+  await show(options);
+  assert.deepEqual([now().text, now().mayType, now().draft], ["A\nB\nC", true, null]);
+  now().setText("Mine\nB\nC");
+  cms.write("A\nB\nTheirs");
+  await settled(now().save());
+  assert.equal(now().text, "Mine\nB\nTheirs");
+});
+
 scene("useDrafts follows the drafts of one login", async ({ ada, byline, createElement, render, useDrafts }) => {
   const lists = {};
   function List({ user }) {

@@ -85,15 +85,26 @@ test("the label and the bar have the holder's away note", () => {
   assert.deepEqual(barOf(slice), ["Grace is away: “back at 14:00”.", "Ask", "Wait", "Take over"]);
 });
 
-test("a reservation changes the status only while its holder is known to be offline", () => {
+test("a reservation changes the code only while its holder is known to be offline", () => {
   const reserved = "Grace has reserved this article, and is offline";
   const withReservation = (situation) => sliceIn(situation, lockChange(situation, { reserved: true }));
   const slice = withReservation("crashed");
   assert.equal(statusOf({ byline: slice }, article).code, "reserved");
   assert.deepEqual(holderView(slice, article), { state: "locked", text: reserved });
   assert.deepEqual(barOf(slice), [`${reserved}.`, "Wait", "Take over"]);
-  for (const situation of Object.keys(snapshots).filter((one) => one !== "crashed")) {
+  for (const situation of Object.keys(snapshots).filter((one) => !["crashed", "allIsWell"].includes(one))) {
     assert.deepEqual(barOf(withReservation(situation)), table[situation][2], situation);
+  }
+});
+
+test("a colleague who is online is said to edit a reserved story only while it has unsaved changes", () => {
+  for (const [state, label, sentence] of [
+    ["saved", "Grace has reserved this article", "Grace has reserved this article."],
+    ["unsaved", "Grace is editing, with unsaved changes", "Grace is editing this article, with unsaved changes."],
+  ]) {
+    const byline = sliceIn("allIsWell", lockChange("allIsWell", { reserved: true, changes: { state } }));
+    const status = statusOf({ byline }, article);
+    assert.deepEqual([status.code, status.label, barOf(byline)], ["editing", label, [sentence, "Ask", "Wait", "Take over"]]);
   }
 });
 

@@ -64,15 +64,154 @@ for (const serverChecksBase of [false, true]) {
     assert.equal(cms.stored.text.body, "Three");
   });
 
-  scene("a failed Publish is repeated only by Save again, and an autosave does not hide it", async ({ cms, ada }) => {
+  scene("a failed Publish is never repeated, and an autosave does not hide it", async ({ cms, ada }) => {
     const form = await openEditable(ada, { autosave: 500 });
     cms.failures.answer.push("timeout");
     assert.equal((await form.save({ intent: "publish" })).isDone, false);
-    type(form, { body: "Mine" });
+    type(form, { body: "Check with lawyer" });
     await pass(5000);
-    has(form, { isUnsaved: false, message: "Your text was not saved: timeout." });
+    has(form, { isUnsaved: false, message: "Your last action may not have gone through: timeout.", buttons: [] });
     await form.press("save");
-    assert.deepEqual([cms.permits.map(({ intent }) => intent), form.now.message], [["publish", undefined, "publish"], ""]);
+    await form.save();
+    assert.deepEqual([cms.permits.map(({ intent }) => intent), form.now.message], [["publish", undefined], ""]);
+  });
+
+  scene("a Publish that waits sends the text of its press, with the server's changes", async ({ cms, ada }) => {
+    cms.normalize = trimmed;
+    const form = await openEditable(ada);
+    const held = cms.hold();
+    type(form, { title: "Title " });
+    await form.save();
+    type(form, { body: "Ready" });
+    const answer = form.beginSave({ intent: "publish" });
+    type(form, { body: "Ready, check with lawyer" });
+    cms.resume();
+    held[0]();
+    assert.equal((await settled(answer)).outcome, "saved");
+    assert.deepEqual([cms.saves.length, cms.saves[1].text], [2, { title: "Title", body: "Ready" }]);
+    has(form, { text: { title: "Title", body: "Ready, check with lawyer" }, isUnsaved: true });
+  });
+
+  scene("a save that waits before a Publish stores nothing that the Publish would take back", async ({ cms, ada }) => {
+    const form = await openEditable(ada);
+    type(form, { body: "Ready" });
+    form.beginSave();
+    const answer = form.beginSave({ intent: "publish" });
+    type(form, { body: "Ready, check with lawyer" });
+    await settled(answer);
+    assert.deepEqual([cms.saves.map(({ text }) => text.body), form.now.isUnsaved], [["Ready", "Ready"], true]);
+  });
+
+  scene("a save whose answer was lost, and which a colleague has undone, needs a review", async ({ cms, ada }) => {
+    const form = await openEditable(ada, { autosave: 500 });
+    const held = cms.hold();
+    type(form, { body: "Mine" });
+    await pass(1000);
+    cms.resume();
+    cms.write({ title: "A", body: "B" });
+    held[0](new Error("timeout"));
+    await pass(120_000);
+    assert.equal(cms.stored.text.body, "B");
+    has(form, { text: { title: "A", body: "Mine" }, needsReview: true });
+    assert.equal((await form.save()).outcome, "saved");
+  });
+
+  scene("a conflict costs one field, and the user's other changes need a review", async ({ cms, ada }) => {
+    const form = await openEditable(ada, { autosave: 500 });
+    type(form, { title: "My title", body: "My body" });
+    cms.write({ title: "Imported", body: "B" });
+    await form.save();
+    const { generations } = form.now;
+    await form.press("load");
+    await pass(20_000);
+    has(form, {
+      text: { title: "Imported", body: "My body" }, needsReview: true,
+      message: "Some of your changes conflict with a newer text, and are kept as a draft. Check the rest before you save it.",
+    });
+    assert.deepEqual([form.now.generations.body, form.verbs, cms.saves], [generations.body, ["revert", "discard"], []]);
+    await form.save();
+    assert.deepEqual([cms.stored.text.body, form.now.draft.text], ["My body", { title: "My title", body: "My body" }]);
+    assert.match(form.now.message, /^Your unsaved text from .* is kept as a draft/);
+  });
+
+  scene("with mergeInside, two editors keep their paragraphs", async ({ cms, ada }) => {
+    cms.stored.text.body = "One\n\nTwo\n\nThree";
+    const form = await openEditable(ada, { mergeInside: ["body"] });
+    type(form, { body: "One, mine\n\nTwo\n\nThree" });
+    cms.write({ title: "A", body: "One\n\nTwo\n\nThree, theirs" });
+    await form.save();
+    has(form, { draft: null, message: `Your text was not saved. ${mergeNews}` });
+    await form.save();
+    assert.equal(cms.stored.text.body, "One, mine\n\nTwo\n\nThree, theirs");
+  });
+
+  scene("a save is not done if a load has moved its changes into a draft", async ({ cms, ada }) => {
+    const form = await openEditable(ada);
+    type(form, { body: "Mine" });
+    cms.write({ title: "A", body: "Imported" });
+    await form.save();
+    const held = cms.hold();
+    await form.press("load");
+    const answer = form.beginSave();
+    held[0]();
+    assert.deepEqual([(await settled(answer)).outcome, form.now.draft.text.body], ["needsReview", "Mine"]);
+  });
+
+  scene("an action that begins during the first load runs, because nothing is unsaved", async ({ cms, ada }) => {
+    const held = cms.hold();
+    const form = await ada.open();
+    const answer = form.byline.whileHolding("budget", () => {});
+    await pass(300);
+    cms.resume();
+    held[0]();
+    assert.equal((await settled(answer)).outcome, "done");
+  });
+
+  scene("a background load does not abort the load that the user has asked for", async ({ cms, ada }) => {
+    const form = await openEditable(ada, { autosave: 500 });
+    type(form, { body: "Mine" });
+    cms.write({ title: "A", body: "Imported" });
+    await pass(700);
+    const held = cms.hold();
+    await form.press("load");
+    cms.resume();
+    await settled(form.byline.whileHolding("budget", () => Promise.reject(new Error("status 500")), { discard: true }));
+    await settled(held[0]());
+    assert.deepEqual([form.now.text.body, form.now.draft?.text.body], ["Imported", "Mine"]);
+  });
+
+  scene("a row gets its id once, a deleted tag stays deleted, and merge sees neither", async ({ cms, ada }) => {
+    let lastID = 0;
+    cms.stored.text = { rows: [], tags: [] };
+    cms.normalize = ({ rows, tags }) =>
+      ({ rows: rows.map((row) => ({ ...row, id: row.id ?? ++lastID })), tags: tags.map((tag) => tag.toLowerCase()) });
+    const paths = [];
+    const form = await openEditable(ada, { autosave: 500, merge: (...values) => void paths.push(values[3]) });
+    for (const [names, tags] of [[["A"], ["City", "Old"]], [["Ad"], ["City"]], [["New", "Ad"], ["City"]], [["New", "Ada"], []]]) {
+      type(form, { rows: names.map((name) => ({ id: null, name })), tags });
+      await pass(1000);
+    }
+    assert.deepEqual([cms.stored.text, paths], [{ rows: [{ id: 2, name: "New" }, { id: 1, name: "Ada" }], tags: [] }, []]);
+    has(form, { isUnsaved: false, generation: 1 });
+  });
+
+  scene("unbroken typing is saved after ten times the pause", async ({ cms, ada }) => {
+    const form = await openEditable(ada, { autosave: 1000 });
+    for (let key = 1; key <= 50; key += 1) {
+      type(form, { body: `${key}` });
+      await pass(450);
+    }
+    assert.deepEqual(cms.saves.map(({ text }) => text.body), ["23", "46"]);
+  });
+
+  scene("after failures, the next change is saved after one pause", async ({ cms, ada }) => {
+    const form = await openEditable(ada, { autosave: 1000 });
+    cms.failures.save.push(...Array(6).fill("status 502"));
+    type(form, { body: "One" });
+    await pass(70_000);
+    type(form, { body: "Two" });
+    await pass(1200);
+    assert.deepEqual([cms.permits.length, cms.stored.text.body], [7, "Two"]);
   });
 
   scene("a refused save merges a change of another field, and waits for a review", async ({ cms, ada, linus }) => {
@@ -218,6 +357,42 @@ for (const serverChecksBase of [false, true]) {
     assert.deepEqual([cms.stored.text.body, form.verbs], serverChecksBase ? ["One two", []] : ["One", ["save", "load"]]);
   });
 }
+
+const withServerCheck = (name, body) => test(name, () => withOffice(body, { serverChecksBase: true }));
+
+withServerCheck("a save is not repeated for a revision that is already offered", async ({ cms, ada }) => {
+  const form = await ada.open();
+  form.setText("Mine.");
+  cms.write("Imported.");
+  await form.save();
+  const { length } = cms.permits;
+  await form.save();
+  assert.equal(cms.permits.length, length + 1);
+});
+
+withServerCheck("a change that the user has undone does not return from a save whose answer was lost", async ({ cms, ada }) => {
+  cms.stored.text = { title: "A", body: "B" };
+  cms.normalize = trimmed;
+  const form = await ada.open({ autosave: 500 });
+  cms.failures.answer.push("timeout");
+  cms.failures.load.push("timeout");
+  type(form, { title: "Undone ", body: "Mine" });
+  await pass(700);
+  cms.failures.save.push("status 502");
+  type(form, { title: "A" });
+  await pass(10_000);
+  assert.deepEqual([cms.stored.text, form.now.isUnsaved], [{ title: "A", body: "Mine" }, false]);
+});
+
+test("a read-only form does not ask for a review", () => withOffice(async ({ cms, ada, linus }) => {
+  cms.stored.text = { title: "A", body: "B" };
+  const form = await ada.open();
+  type(form, { body: "Mine" });
+  linus.take("budget");
+  await saveAs(linus, cms, { title: "Linus's", body: "B" });
+  has(form, { text: { title: "Linus's", body: "Mine" }, mayType: false, needsReview: true });
+  assert.match(form.now.message, /^You no longer have this article\. Linus is editing it\./);
+}));
 
 test("a message names the article by its title", () => withOffice(async ({ cms, ada }) => {
   const form = await ada.open({ title: "Budget passes" });

@@ -179,6 +179,10 @@ is<ExplainedAnswer>()(await story.save({ intent: "publish" }));
 addEventListener("message", story.save);
 is<string[] | undefined>()(story.getSnapshot().draft?.conflicts);
 is<boolean>()(story.getSnapshot().needsReview);
+is<number | undefined>()(story.getSnapshot().generations.title);
+// @ts-expect-error The text has no such field.
+void story.getSnapshot().generations.body;
+opener.open(0, { ...storyOptions, load: async () => ({ text: { title: "" }, revision: 0 }), isNew: true, mergeInside: ["title"] });
 is<string | undefined>()(useArticle(opener, null, storyOptions).draft?.text.title);
 is<string | undefined>()(useArticle(opener, "budget", { load: async (id) => ({ text: id, revision: "a" }), read: true }).text);
 is<true | undefined>()(useStatus(opener, 7).mayConfirm);

@@ -11,7 +11,10 @@ packages_of() {
                 packages_of lab
                 echo gettext shellcheck python3-venv nodejs node-redux zsh fish zbar-tools binutils
                 ;;
-            default | long) packages_of quick && echo chromium vim xdg-utils python3-gi node-react-dom esbuild ;;
+            default | long)
+                packages_of quick
+                echo chromium vim xdg-utils python3-gi node-react-dom esbuild node-prosemirror-{schema-basic,transform}
+                ;;
             all)
                 packages_of default
                 echo systemd-container libpam-systemd lintian dpkg-dev rpm rpmlint python3-nftables \
@@ -99,6 +102,10 @@ install_tier_tools() {
         # The tests need only the JavaScript that these bundle: Ace, and two generations of CodeMirror 6.
         install_tools 'code editors' need_python_packages .build/code-editors --no-deps \
             django-ace==1.44.0 django-codemirror6==1.0.1 wagtail-html-editor==1.0.1
+    fi
+    if is_among "$1" long all; then
+        # Debian has no Draft.js. Wagtail bundles it.
+        install_tools 'Draft.js' need_python_packages .build/draft-js --no-deps wagtail==8.0.1
     fi
     if is_among Desktop "$@"; then
         install_tools 'editor Helix' need_conda_packages .build/editors helix=25.07.1

@@ -217,40 +217,35 @@ export class Opening {
   // MARK: Loads
 
   async #loadOnRequest() {
-    const load = this.#requestedLoad = this.#track(this.#loadUnlocked("replace"));
+    const load = this.#requestedLoad = this.#beginReload("replace");
     await load;
     if (this.#requestedLoad === load) this.#requestedLoad = null;
   }
 
   /**
-   * Loads in the background, without locking the form or closing a question of the bar.
+   * Loads in the background, after any load that the user has asked for.
    * @param {LoadMode} mode
    * @returns {Promise<unknown>} the error if it fails
    */
-  reload(mode) {
-    const loadInTurn = async () => {
-      while (this.#requestedLoad) await this.#requestedLoad;
-      return this.#loadUnlocked(mode);
-    };
-    return this.#track(loadInTurn());
-  }
-
-  /** @param {LoadMode} mode */
-  async #loadUnlocked(mode) {
-    // Nobody is typing into a text that is only read.
-    if (this.#isReading) await this.#load("replace");
-    else if (this.#control) await this.#control.refresh(() => this.#load(mode));
-    else if (this.#newArticle && !this.isCreated) await this.#load(mode);
+  async reload(mode) {
+    this.#loadedAfter = this.#news;
+    while (this.#requestedLoad) await this.#requestedLoad;
+    return this.#beginReload(mode);
   }
 
   /**
-   * @param {Promise<void>} load
+   * Loads without locking the form or closing a question of the bar.
+   * @param {LoadMode} mode
    * @returns {Promise<unknown>} the error if it fails
    */
-  #track(load) {
-    this.#loadedAfter = this.#news;
+  #beginReload(mode) {
+    let load;
+    // Nobody is typing into a text that is only read.
+    if (this.#isReading) load = this.#load("replace");
+    else if (this.#newArticle && !this.isCreated) load = this.#load(mode);
+    else load = this.#control?.refresh(() => this.#load(mode));
     /** @type {Promise<unknown>} */
-    const reloading = load.catch((error) => error).finally(() => {
+    const reloading = Promise.resolve(load).then(() => undefined, (error) => error).finally(() => {
       if (this.#reloading === reloading) this.#reloading = null;
     });
     return this.#reloading = reloading;

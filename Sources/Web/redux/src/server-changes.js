@@ -25,7 +25,7 @@ function pairRows(rows, others) {
 
 /** @type {(saved: unknown, stored: unknown, mine: unknown, carry: Carrier) => unknown} */
 function carryParts(saved, stored, mine, carry) {
-  if (hasFields(stored) && hasFields(mine) && !isDraftJS(mine)) {
+  if (hasFields(saved) && hasFields(stored) && hasFields(mine) && !isDraftJS(mine)) {
     return mapFields([stored, mine], (name) => carry(ownField(saved, name), ownField(stored, name), ownField(mine, name)));
   }
   if (!Array.isArray(saved) || !Array.isArray(stored) || !Array.isArray(mine)) return mine;

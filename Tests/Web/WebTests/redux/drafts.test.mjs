@@ -313,11 +313,10 @@ for (const types of [false, true]) {
   });
 }
 
-/** What the module of 0.22.0 left in a tab's session storage. The file says how it was recorded. */
-const { storage, at } = JSON.parse(readFileSync(new URL("drafts-0.22.0.json", import.meta.url)));
-
-function oldScene(name, body) {
-  scene(name, (office, context) => {
+/** A tab has what the module of an earlier release left in its session storage. The file says how that was recorded. */
+function oldScene(release, name, body) {
+  const { storage, at } = JSON.parse(readFileSync(new URL(`drafts-${release}.json`, import.meta.url)));
+  scene(`a draft of ${release} ${name}`, (office, context) => {
     const { now } = Date;
     const shift = at - now();
     context.mock.method(Date, "now", () => now() + shift);
@@ -326,7 +325,7 @@ function oldScene(name, body) {
   });
 }
 
-oldScene("a draft of 0.22.0 returns onto its revision, for its user or for any if it had none", async ({ cms, ada, open }) => {
+oldScene("0.22.0", "returns onto its revision, for its user or for any if it had none", async ({ cms, ada, open }) => {
   cms.stored.text = { title: "A", body: "B", kicker: "Deleted in the draft" };
   const form = await open(ada, { user: 7 });
   has(form, { text: { title: "A", body: "With user 7" }, needsReview: true });
@@ -334,9 +333,16 @@ oldScene("a draft of 0.22.0 returns onto its revision, for its user or for any i
   has(await open(ada, { user: 8 }), { text: { title: "A", body: "Without a user" }, draft: null });
 });
 
-oldScene("a draft of 0.22.0 is not merged into another revision, or shown to another member", async ({ cms, ada, grace, open }) => {
+oldScene("0.22.0", "is not merged into another revision, or shown to another member", async ({ cms, ada, grace, open }) => {
   cms.write({ title: "A" });
   const form = await open(ada, { user: 8 });
   assert.deepEqual([shown(form), form.now.draft.base], [[{ title: "A" }, false, { title: "A", body: "Without a user" }], undefined]);
   assert.equal((await open(grace, { user: 7 })).now.draft, null);
+});
+
+oldScene("0.23.0", "returns with the server's changes, and knows the save that was on its way", async ({ cms, ada, open }) => {
+  for (const [revision, body] of [[2, "B"], [3, "Sent"]]) {
+    cms.stored = { text: { title: "Title", body }, revision };
+    has(await open(ada), { text: { title: "Title", body: "Sent, and more" }, needsReview: true, draft: null });
+  }
 });

@@ -108,6 +108,7 @@ test("mergeInside applies to the fields that it names, and to objects that diffe
 /** What was saved, what the server has made of it, the form's text, and the text of the next save. */
 const serverCases = {
   "nested fields": [{ seo: { a: "x ", b: 1 } }, { seo: { a: "x", b: 2 } }, { seo: { a: "x y", b: 1 } }, { seo: { a: "x y", b: 2 } }],
+  "a default that the user has replaced": [{ picture: null }, { picture: { file: "a", credit: "A" } }, ...Array(2).fill({ picture: { file: "b" } })],
   "a row that was changed": [[{ name: "A " }], [{ name: "A", id: 1 }], [{ name: "A B" }], [{ name: "A B", id: 1 }]],
   "rows that were reordered": [[{ n: 1 }, { n: 2 }], [{ n: 1, id: 1 }, { n: 2, id: 2 }], [{ n: 3 }, { n: 2 }, { n: 1 }],
     [{ n: 3 }, { n: 2, id: 2 }, { n: 1, id: 1 }]],

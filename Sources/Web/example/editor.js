@@ -10,6 +10,9 @@ import { announceChange } from "./order.js";
 /** This CMS has no logins. If yours has, use the login's id, so that users do not get each other's drafts. */
 export const user = "editor";
 
+/** It names the draft of an article that has no id yet. */
+export const newArticleID = "new";
+
 const autosaveMilliseconds = 2000;
 
 /** @type {(stored: {title: string, text: string, revision: number}) => {text: Fields, revision: number}} */
@@ -17,6 +20,8 @@ const asForm = ({ title, text, revision }) => ({ text: { title, body: text }, re
 
 /** @type {(store: Store) => ArticleOptions<Fields>} */
 const connectTo = (store) => ({
+  // Two editors who have changed different paragraphs both keep their work.
+  mergeInside: ["body"],
   load: async (id, signal) => asForm(await request("GET", `/articles/${id}`, undefined, signal)),
   async save(id, { title, body }, { revision, form, sequence, intent, signal }) {
     const stored = await request("PUT", `/articles/${id}`, { title, text: body, revision, form, sequence, intent }, signal);
@@ -24,6 +29,18 @@ const connectTo = (store) => ({
     const listed = store.getState().order.articles;
     const isListed = listed.some((article) => article.id === id && article.headline === stored.title);
     if (intent || !isListed) store.dispatch(announceChange());
+    return asForm(stored);
+  },
+});
+
+/** @type {(store: Store, onCreated: (article: Article) => void) => ArticleOptions<Fields>} */
+const creationIn = (store, onCreated) => ({
+  isNew: true,
+  load: async () => asForm({ title: "", text: "", revision: 0 }),
+  async save(_, { title, body }, { intent, signal }) {
+    const stored = await request("POST", "/articles", { title, text: body, intent }, signal);
+    store.dispatch(announceChange());
+    onCreated({ id: stored.id, headline: stored.title });
     return asForm(stored);
   },
 });
@@ -39,6 +56,8 @@ export function setUpEditor(byline, store) {
   /** @type {Partial<ArticleSnapshot<Fields>>} */
   let shown = {};
   let openID = "";
+  /** @type {Article | undefined} */
+  let created;
   /** What the footer says once everything is saved. It is empty while the user has only read the text. */
   let result = "";
 
@@ -70,24 +89,30 @@ export function setUpEditor(byline, store) {
     if (!now.mayType || now.needsReview) result = "";
     const progress = now.isUnsaved ? "" : result;
     find("#progress").textContent = now.isSaving ? "Saving…" : progress;
-    if (now.mayType && !shown.mayType) textarea.focus();
+    if (now.mayType && !shown.mayType) (title.value ? textarea : title).focus();
     shown = now;
+    if (now.state === "reading" && created) open(created);
   }
 
   /** @param {Article} next with an empty id to close the form */
   async function open({ id, headline }) {
     if (id === openID) return textarea.focus();
-    // A call of `save` would count as the review of a restored draft.
-    const isKept = !shown.isUnsaved || shown.needsReview || (await article?.save())?.isDone;
+    // A call of `save` would count as the review of a restored draft, or would create the new article.
+    const staysDraft = shown.needsReview || openID === newArticleID;
+    const isKept = !shown.isUnsaved || staysDraft || (await article?.save())?.isDone;
     if (!isKept && !confirm("Your changes are not saved. Keep them as a draft, and close the article?")) return;
     article?.close();
     openID = id;
     shown = {};
-    find("h2").textContent = `Article “${id}”`;
+    created = undefined;
+    const isNew = id === newArticleID;
+    find("h2").textContent = isNew ? "New article" : `Article “${id}”`;
+    find("#autosave").disabled = isNew;
     page.hidden = !id;
     page.scrollIntoView({ block: "nearest" });
+    const connection = isNew ? creationIn(store, (one) => { created = one; }) : connectTo(store);
     article = id ? byline.open(id, {
-      ...connectTo(store), user, title: headline,
+      ...connection, user, title: headline,
       get autosave() { return find("#autosave").checked ? autosaveMilliseconds : undefined; },
     }) : undefined;
     article?.subscribe(render);

@@ -1,5 +1,6 @@
 // Renders the store: who is here, and the running order. <byline-holder> says who edits each article.
 
+import { newArticleID } from "./editor.js";
 import { flag, unflag } from "./flags.js";
 import { move } from "./order.js";
 
@@ -28,6 +29,7 @@ function personItem({ editor, self }) {
 /** @type {(byline: Byline, store: Store, drafts: DraftList, open: (article: Article) => void) => void} */
 export function setUpList(byline, store, drafts, open) {
   const list = find("#articles");
+  find("#new").onclick = () => open({ id: newArticleID, headline: "New article" });
 
   /** @param {Article} article */
   function createRow(article) {
@@ -67,6 +69,7 @@ export function setUpList(byline, store, drafts, open) {
     const people = outage ? [] : [...byline.selectors.whoIsHere(state)];
     people.sort((one, other) => one.editor.localeCompare(other.editor));
     find("#people").replaceChildren(...people.map(personItem));
+    find("#new + .drafted").hidden = !drafts.getSnapshot().some(({ id }) => id === newArticleID);
     // A row that moves loses the focus.
     const focused = find("#articles :focus");
     state.order.articles.forEach(renderRow);

@@ -1,6 +1,7 @@
 // The example CMS's server. `scripts/demo --stay` starts it for Ada and Grace. In a copy, run `npm start`.
 /// <reference path="node.d.ts" />
 
+import { randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { createRequire } from "node:module";
@@ -114,12 +115,26 @@ function saveArticle(id, save) {
   return { ...fields, revision: next };
 }
 
+/** @returns {{revision: number, ids: string[]}} */
+function loadIDs() {
+  const { revision, ids } = read("order", { revision: 0, ids: [] });
+  return { revision, ids: [...new Set([...ids, ...headlines.keys()])] };
+}
+
+/** @param {any} save */
+function createArticle(save) {
+  if (typeof save.title !== "string" || save.title.trim() === "") throw refusal(400, "a new article needs a title");
+  const { revision, ids } = loadIDs();
+  const id = `story-${randomUUID().slice(0, 8)}`;
+  const stored = saveArticle(id, { ...save, revision: "0" });
+  write("order", { revision: revision + 1, ids: [...ids, id] });
+  return { ...stored, id };
+}
+
 /** @returns {{revision: number, articles: {id: string, headline: string, isPublished: boolean}[]}} */
 function loadOrder() {
-  const { revision, ids } = read("order", { revision: 0, ids: [] });
-  // The stored order may be older than the list of headlines.
-  const current = [...new Set([...ids, ...headlines.keys()])].filter((id) => headlines.has(id));
-  const articles = current.map((id) => {
+  const { revision, ids } = loadIDs();
+  const articles = ids.map((id) => {
     const { title, published } = loadArticle(id);
     return { id, headline: title, isPublished: published !== undefined };
   });
@@ -128,10 +143,10 @@ function loadOrder() {
 
 /** @param {{article: string, before: string | null}} move */
 function moveArticle({ article, before }) {
-  const { revision, articles } = loadOrder();
-  const ids = articles.map(({ id }) => id).filter((id) => id !== article);
+  const { revision, ids: all } = loadIDs();
+  const ids = all.filter((id) => id !== article);
   const place = before === null ? ids.length : ids.indexOf(before);
-  if (!headlines.has(article) || place < 0) {
+  if (!all.includes(article) || place < 0) {
     throw refusal(400, "send an article's id as article, and another id or null as before");
   }
   ids.splice(place, 0, article);
@@ -157,6 +172,9 @@ async function readBody(request) {
 async function answer(request, settings) {
   // Another site could point its own name at 127.0.0.1.
   if (!/^(127\.0\.0\.1|localhost)(:\d+)?$/.test(request.headers.host)) throw refusal(403, "use the address 127.0.0.1");
+  // A form on another site can send a POST without the browser asking this server first.
+  const { origin = `http://${request.headers.host}` } = request.headers;
+  if (request.method === "POST" && origin !== `http://${request.headers.host}`) throw refusal(403, "use the CMS's own page");
   const [path] = request.url.split("?");
   if (request.method === "GET" && files.has(path)) {
     return [mediaTypes[extname(files.get(path))], readFileSync(files.get(path), "utf8")];
@@ -166,8 +184,9 @@ async function answer(request, settings) {
     "GET /settings": () => settings,
     "GET /order": loadOrder,
     "PATCH /order": async () => moveArticle(await readBody(request)),
+    "POST /articles": async () => createArticle(await readBody(request)),
   };
-  for (const id of headlines.keys()) {
+  for (const id of loadIDs().ids) {
     routes[`GET /articles/${id}`] = () => loadArticle(id);
     routes[`PUT /articles/${id}`] = async () => saveArticle(id, await readBody(request));
   }

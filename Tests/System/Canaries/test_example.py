@@ -46,6 +46,8 @@ def test_two_editors_in_one_browser_share_locks_flags_and_the_running_order(loop
     ada.sees("#mayor:first-child .flag", "Flagged by Grace")
     ada.sees("#ferry:last-child")
     ada.check("example")
+    windows.windows["Ada"] = ada.target, ada.session
+    create_and_merge(windows)
     ada.call("Emulation.setEmulatedMedia", features=[{"name": "prefers-color-scheme", "value": "dark"}])
     assert ada.run("() => getComputedStyle(document.body).backgroundColor") == "rgb(25, 24, 22)"
 
@@ -109,6 +111,38 @@ def publish(windows):
     grace.sees("#budget [state=free]")
     grace.sees_no("#budget .drafted")
     windows["Ada"].sees("#budget .published")
+
+
+def create_and_merge(windows):
+    """Ada's new article survives a reload. Her unsaved first paragraph is then merged with Grace's last one."""
+    editable = "textarea:not([readonly])"
+    ada = windows["Ada"]
+    ada.click("#new")
+    ada.fill(editable, "One\n\nTwo\n\nThree")
+    ada.click("#save")
+    ada.sees("#bar p", "a new article needs a title")
+    ada.fill("#title:not([readonly])", "Bridge closes")
+    ada.reload()
+    ada.sees("#new + .drafted:not([hidden])")
+    ada.click("#new")
+    ada.sees("#bar p", "were restored")
+    ada.photograph("example-new")
+    ada.click("#save")
+    windows["Grace"].sees("#articles li:last-child", "Bridge closes", "Ada is editing")
+    windows["Ada"].fill(editable, "One, by Ada\n\nTwo\n\nThree")
+    ada.sees_no("#new + .drafted:not([hidden])")
+    ada.reload()
+
+    grace = windows["Grace"]
+    grace.sees("#articles li:last-child [state=free]")
+    grace.click("#articles li:last-child .edit")
+    grace.sees("#bar p", "Unsaved changes by Ada")
+    grace.fill(editable, "One\n\nTwo\n\nThree, by Grace")
+    grace.click("#close")
+    windows["Ada"].sees("#articles li:last-child [state=free]")
+    ada.click("#articles li:last-child .edit")
+    ada.sees(editable, "One, by Ada", "Three, by Grace")
+    ada.photograph("example-merged")
 
 
 class Server:
@@ -177,5 +211,8 @@ def test_a_bad_request_gets_an_error_and_stores_nothing(scratch):
         assert server.request("PATCH", "/order", {"article": article, "before": before})[0] == 400
     assert server.request("PUT", "/articles/budget", save | {"text": "x" * 2_000_000})[0] == 413
     assert server.request("PUT", "/articles/budget", save, Host="other.example")[0] == 403
+    for body in ("[]", {"text": "Text"}, {"title": " ", "text": "Text"}, {"title": "Title", "text": 7}):
+        assert server.request("POST", "/articles", body)[0] == 400, body
+    assert server.request("POST", "/articles", save | {"title": "A"}, Origin="http://other.example")[0] == 403
     assert list(scratch.iterdir()) == []
     assert server.request("PUT", "/articles/budget", save)[0] == 200

@@ -137,30 +137,79 @@ def log_in(page, login):
     return open_budget(page)
 
 
-def test_three_editors_autosave_merge_and_publish_with_the_recipe(loopback):
-    def ask_server(path, body=None):
-        with urllib.request.urlopen(f"http://127.0.0.1:{ports[0]}/{path}", body) as response:
+class Recipe:
+    """The first form of Forms.md in the windows of Ada, Grace and Linus. Ada holds the article."""
+
+    def __init__(self, loopback):
+        build(loopback.scratch / "app", first_example("Forms.md", "jsx") + RECIPE_ENTRY)
+        names, self.ports = ("Ada", "Grace", "Linus"), [free_port() for _ in range(3)]
+        start(["node", CMS / "recipe-server.mjs", loopback.scratch / "app", *map(str, self.ports)])
+        sites = [f"http://127.0.0.1:{port}" for port in self.ports]
+        self.machines = loopback.newsroom(*names, BYLINE_ALLOW_ORIGIN=",".join(sites))
+        links = {
+            name: f"{site}/?daemon=" + machine.byline("board")["url"].replace("/#code=", "#byline=")
+            for name, site, machine in zip(names, sites, self.machines, strict=True)
+        }
+        sees_listener(self.ports[-1])
+        self.page = loopback.browse("about:blank")
+        self.windows = Windows(self.page, links, lambda _: self.page.sees(TITLE, "Budget"))
+
+    def ask_server(self, path, body=None):
+        with urllib.request.urlopen(f"http://127.0.0.1:{self.ports[0]}/{path}", body) as response:
             return json.load(response)
 
-    def stores(kind, title, body):
+    def stores(self, kind, title, body):
         text = {"title": title, "body": body}
-        page.until(f"the CMS has {text}", lambda: ask_server("budget").get(kind) == text)
+        self.page.until(f"the CMS has {text}", lambda: self.ask_server("budget").get(kind) == text)
 
-    def fill(editor, field, text):
-        windows[editor].fill(f"{field}:not([readonly])", text)
+    def fill(self, editor, field, text):
+        self.windows[editor].fill(f"{field}:not([readonly])", text)
 
-    build(loopback.scratch / "app", first_example("Forms.md", "jsx") + RECIPE_ENTRY)
-    names, ports = ("Ada", "Grace", "Linus"), [free_port() for _ in range(3)]
-    start(["node", CMS / "recipe-server.mjs", loopback.scratch / "app", *map(str, ports)])
-    sites = [f"http://127.0.0.1:{port}" for port in ports]
-    machines = loopback.newsroom(*names, BYLINE_ALLOW_ORIGIN=",".join(sites))
-    links = {
-        name: f"{site}/?daemon=" + machine.byline("board")["url"].replace("/#code=", "#byline=")
-        for name, site, machine in zip(names, sites, machines, strict=True)
-    }
-    sees_listener(ports[-1])
-    page = loopback.browse("about:blank")
-    windows = Windows(page, links, lambda _: page.sees(TITLE, "Budget"))
+    def take_over(self, editor):
+        press(self.windows[editor], "Take over")
+        self.page.sees(STATUS, "Take this article from")
+        press(self.page, "Take over")
+        self.page.sees(f"{TITLE}:not([readonly])")
+
+
+def test_three_editors_keep_their_paragraphs_and_publish_only_what_they_saw(loopback):
+    recipe = Recipe(loopback)
+    page, windows = recipe.page, recipe.windows
+    recipe.fill("Ada", BODY, "One\n\nTwo\n\nThree")
+    recipe.stores("text", "Budget", "One\n\nTwo\n\nThree")
+
+    recipe.ask_server("status", b"502")
+    press(page, "Publish")
+    page.sees(STATUS, "may not have gone through: status 502")
+    recipe.fill("Ada", TITLE, "Check with lawyer")
+    recipe.fill("Ada", BODY, "One, by Ada\n\nTwo\n\nThree")
+    assert page.texts("section button") == ["Save", "Publish"]
+    page.photograph("recipe-unpublished")
+    recipe.take_over("Grace")
+    page.sees(STATUS, "Unsaved changes by Ada remain")
+    recipe.ask_server("status", b"200")
+    recipe.fill("Grace", TITLE, "Budget passes")
+    recipe.fill("Grace", BODY, "One\n\nTwo\n\nThree, by Grace")
+    recipe.stores("text", "Budget passes", "One\n\nTwo\n\nThree, by Grace")
+
+    windows["Ada"].sees(BODY, "by Ada", "by Grace")
+    page.sees(STATUS, "kept as a draft. Grace took this article over")
+    page.photograph("recipe-lost")
+    recipe.take_over("Ada")
+    page.sees(STATUS, "Some of your changes conflict", "Check the rest")
+    page.sees("[aria-label='Your draft']", "Check with lawyer")
+    page.photograph("recipe-partial")
+    assert "published" not in recipe.ask_server("budget")
+    press(page, "Publish")
+    recipe.stores("published", "Budget passes", "One, by Ada\n\nTwo\n\nThree, by Grace")
+    windows["Linus"].sees(BODY, "by Ada", "by Grace")
+    assert page.errors == []
+
+
+def test_three_editors_autosave_merge_and_publish_with_the_recipe(loopback):
+    recipe = Recipe(loopback)
+    page, windows, machines = recipe.page, recipe.windows, recipe.machines
+    ask_server, stores, fill = recipe.ask_server, recipe.stores, recipe.fill
 
     fill("Ada", TITLE, "Budget passes ")
     stores("text", "Budget passes", "")
@@ -174,16 +223,14 @@ def test_three_editors_autosave_merge_and_publish_with_the_recipe(loopback):
     fill("Ada", BODY, "It was close.")
     page.sees(STATUS, "not saved: status 502")
     page.photograph("recipe-failed")
-    press(windows["Grace"], "Take over")
-    page.sees(STATUS, "Take this article from Ada?")
-    press(page, "Take over")
-    page.sees(f"{TITLE}:not([readonly])")
+    recipe.take_over("Grace")
     ask_server("status", b"200")
     fill("Grace", TITLE, "Budget passes narrowly")
-    windows["Ada"].sees(STATUS, "were merged")
+    windows["Ada"].sees(TITLE, "narrowly")
     press(page, "Ask")
     press(windows["Grace"], "Give")
     windows["Ada"].sees(f"{TITLE}:not([readonly])", "narrowly")
+    page.sees(STATUS, "were merged")
     time.sleep(AUTOSAVE_SECONDS + 1)
     stores("text", "Budget passes narrowly", "The council voted.")
     page.photograph("recipe-merged")

@@ -37,11 +37,8 @@ function saveFailureText(failure) {
     ? t("Your last action may not have gone through: {error}", { error }) : t("Your text was not saved: {error}", { error }));
 }
 
-/** @type {(review: NonNullable<TextState["review"]>, draft: ShownText["draft"]) => string} */
-function reviewText({ restoredAt, isMerged }, draft) {
-  if (isMerged && draft?.conflicts.length) {
-    return t("Some of your changes conflict with a newer text, and are kept as a draft. Check the rest before you save it.");
-  }
+/** @param {NonNullable<TextState["review"]>} review */
+function reviewText({ restoredAt, isMerged }) {
   return joinSentences(
     // Translators: {moment} is a date with its time, such as "5 Jan, 17:30".
     restoredAt !== undefined && t("Your unsaved changes from {moment} were restored.", { moment: dateAndTime(restoredAt) }),
@@ -56,7 +53,11 @@ function textNews({ review, offered, draft, mayType }, { load, save }) {
   if (load) return loadFailureText(load.error);
   const summary = save && saveFailureSummary(save);
   if (offered) return joinSentences(summary, newerSaveText(true));
-  if (review && mayType) return joinSentences(summary, reviewText(review, draft));
+  if (review?.isMerged && draft?.conflicts.length) {
+    const conflict = t("Some of your changes conflict with a newer text, and are kept as a draft.");
+    return joinSentences(summary, conflict, mayType && t("Check the rest before you save it."));
+  }
+  if (review && mayType) return joinSentences(summary, reviewText(review));
   if (save) return saveFailureText(save);
   if (!draft) return "";
   // Translators: {moment} is a date with its time, such as "5 Jan, 17:30".

@@ -2,6 +2,7 @@
 
 import { createByline, setUpByline } from "../../Sources/Web/redux/byline-redux.js";
 import { useArticle, useDrafts, useStatus } from "../../Sources/Web/redux/react.js";
+import { rebase } from "../../Sources/Web/redux/src/text-state.js";
 import { createElement, useEffect, useState } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
@@ -59,6 +60,19 @@ bench.timeSetText = async (kind, length) => {
   article.close();
   return times;
 };
+
+/** Each side changes one paragraph. Every round has new objects, so that no key of an item is cached. */
+bench.timeMerge = (kind, length) => Array.from({ length: 11 }, () => {
+  const [base, mine, theirs] = [-1, 1, length / 250 - 2].map((changed) => {
+    const blocks = blocksOf(length, ".").blocks.map((block, number) =>
+      ({ ...block, text: `${number} ${number === changed ? "Changed. " : ""}${textOf(kind === "Markdown" ? 240 : 150)}` }));
+    return structuredClone({ body: kind === "Markdown" ? blocks.map(({ text }) => text).join("\n\n") : { blocks } });
+  });
+  const start = performance.now();
+  const { conflicts } = rebase({ base: { text: base, revision: "1" }, mine }, { text: theirs, revision: "2" }, { mergeInside: ["body"] });
+  if (conflicts.length > 0) throw new Error("the benchmark's changes conflict");
+  return performance.now() - start;
+});
 
 // Another user than the form's, whose typing also leaves drafts.
 const drafter = "drafter";

@@ -35,6 +35,8 @@ CLAIMS = 50
 DRAFTS = 500
 # The kind of text, its size in bytes, and the milliseconds that `setText` may take.
 SET_TEXT_LIMITS = (("string", 1_000_000, 1), ("object", 100_000, 2), ("object", 1_000_000, 8))
+# The milliseconds that merging 100 kB may take, and how many times as long ten times the size may take.
+MERGE_LIMIT, MERGE_GROWTH = 50, 12
 
 
 def bundle(entry: str, *options: str) -> bytes:
@@ -94,6 +96,15 @@ def time_drafts(page: Page) -> None:
               f"{many:.1f} ms with {10 * DRAFTS:,}; ratio {many / few:.1f}")
 
 
+def time_merges(page: Page) -> None:
+    for kind in ("Markdown", "JSON"):
+        small, large = (page.run("return bench.timeMerge(...arguments)", kind, n) for n in (10**5, 10**6))
+        few, many = statistics.median(small), statistics.median(large)
+        print(f"merging {kind} takes p50 {few:.1f} ms for 100 kB (the first time {small[0]:.1f} ms), "
+              f"{many:.1f} ms for 1 MB; ratio {many / few:.1f}; "
+              f"limits: {MERGE_LIMIT} ms, ratio {MERGE_GROWTH}")
+
+
 def bench(_: object) -> None:
     print_size()
     newsroom, processes = Byline(), []
@@ -112,6 +123,7 @@ def bench(_: object) -> None:
             code = own.ask("/v1/board/links", {})["url"].split("=")[1]
             page = Page(f"{SITE}/#byline={code}")
             measure(page, colleague)
+            time_merges(page)
             time_drafts(page)
         finally:
             for process in processes:

@@ -114,7 +114,7 @@ def publish(windows):
 
 
 def create_and_merge(windows):
-    """Ada's new article survives a reload. Her unsaved first paragraph is then merged with Grace's last one."""
+    """Ada's new article survives a reload, and her unsaved paragraph is later merged with Grace's."""
     editable = "textarea:not([readonly])"
     ada = windows["Ada"]
     ada.click("#new")

@@ -132,5 +132,6 @@ function markForEmission(action, share) {
   }
   const shared = sharedPart(action, share);
   const isShared = share !== undefined || action.meta?.byline?.isShared;
-  return { ...shared, meta: { ...shared.meta, ...thunkStatus(action.meta), byline: { emit: true, ...(isShared && { isShared }) } } };
+  const byline = { emit: true, ...(isShared && { isShared }) };
+  return { ...shared, meta: { ...shared.meta, ...thunkStatus(action.meta), byline } };
 }

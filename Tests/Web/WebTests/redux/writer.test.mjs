@@ -167,11 +167,11 @@ for (const serverChecksBase of [false, true]) {
     assert.equal((await settled(answer)).outcome, "done");
   });
 
-  scene("a background load does not abort the load that the user has asked for", async ({ cms, ada }) => {
-    const form = await openEditable(ada, { autosave: 500 });
+  scene("an action's load does not abort the load that the user has asked for", async ({ cms, ada }) => {
+    const form = await openEditable(ada);
     type(form, { body: "Mine" });
     cms.write({ title: "A", body: "Imported" });
-    await pass(700);
+    await form.save();
     const held = cms.hold();
     await form.press("load");
     cms.resume();
@@ -368,6 +368,25 @@ withServerCheck("a save is not repeated for a revision that is already offered",
   const { length } = cms.permits;
   await form.save();
   assert.equal(cms.permits.length, length + 1);
+});
+
+withServerCheck("a failing autosave's load does not abort the load that the user has asked for", async ({ cms, ada }) => {
+  const slowSave = async (...values) => {
+    await new Promise((resolve) => { setTimeout(resolve, 1000); });
+    return cms.save(...values);
+  };
+  const form = await ada.open({ autosave: 10_000, save: slowSave });
+  form.setText("Mine.");
+  cms.write("Imported.");
+  await settled(form.beginSave(), 3000);
+  // After a failed load, its button is offered even during a save.
+  cms.failures.load.push("status 502");
+  await form.press("load");
+  form.setText("Mine, too.");
+  for (let wait = 0; wait < 60 && !form.now.isSaving; wait += 1) await pass(500);
+  has(form, { isSaving: true });
+  await form.press("load");
+  assert.deepEqual([form.now.text, form.now.draft?.text], ["Imported.", "Mine, too."]);
 });
 
 withServerCheck("a change that the user has undone does not return from a save whose answer was lost", async ({ cms, ada }) => {

@@ -27,8 +27,10 @@ class Page(Program):
         self.tabs = [Tab(browser, article) for article in self.articles]
 
     def reconnect(self):
+        # On loopback, the board has another port after a restart.
+        browser = Browser(self.machine)
         for tab in self.tabs:
-            tab.connect()
+            tab.connect(browser)
 
     def close(self):
         for tab in self.tabs:

@@ -9,7 +9,6 @@ from harness import steadily
 from kit import NotYet, eventually
 from lifetime_programs import PROGRAMS
 from lifetime_ways import WAYS
-from loopback import free_port
 from tools import needs
 
 pytestmark = needs("vim")
@@ -19,29 +18,29 @@ pytestmark = needs("vim")
 # stays   it stays, and is not reserved
 # resvd   it stays reserved
 # denied  the program is refused, and the lock remains as it was
-# a/b     a without a restart of the daemon, and b with one before each step
+# stays*  it stays, but ends if the daemon has restarted just before Ada got it
 TABLE = """
-how Ada gets the lock  page        vim    lsp reads  lsp types  edit   agent  lsp, vim  vim, lsp
-the program's claim    ends        ends   ends       ends       ends   ends   ends      ends
-take                   stays       ends   stays      stays      stays  ends   early     ends
-take, untilPageCloses  ends/stays  ends   stays      stays      stays  ends   early     ends
-ask                    stays       ends   stays      stays      stays  ends   early     ends
-ask --wait             stays       ends   stays      stays      stays  ends   early     ends
-API wait               stays       ends   stays      stays      stays  ends   early     ends
-give                   stays       ends   stays      stays      stays  ends   early     ends
-claim                  stays       stays  stays      stays      stays  ends   stays     stays
-claim --wait           stays       ends   stays      stays      stays  ends   early     ends
-API wait, lasting      stays       ends   stays      stays      stays  ends   early     ends
-take, then claim       stays       ends   stays      stays      stays  ends   early     ends
-claim, then take       stays       stays  stays      stays      stays  ends   stays     stays
-reserve                resvd       resvd  resvd      resvd      resvd  ends   resvd     resvd
-reserved, give         stays       ends   stays      stays      stays  ends   early     ends
-reserved, ask, give    stays       ends   stays      stays      stays  ends   early     ends
-reserved, wait, give   stays       ends   stays      stays      stays  ends   early     ends
-undo after a program   stays       ends   stays      stays      stays  ends   early     ends
-undo after take        stays       ends   stays      stays      stays  ends   early     ends
-undo after claim       stays       ends   stays      stays      stays  ends   early     ends
-undo after reserve     stays       ends   stays      stays      stays  ends   early     ends
+how Ada gets the lock  page    vim     lsp reads  lsp types  edit    agent   lsp, vim  vim, lsp
+the program's claim    ends    ends    ends       ends       ends    ends    ends      ends
+take                   ends    ends    ends       ends       ends    denied  ends      ends
+take, untilPageCloses  ends    ends    ends       ends       ends    denied  ends      ends
+ask                    ends    ends    ends       ends       ends    denied  ends      ends
+ask --wait             ends    ends    ends       ends       ends    denied  ends      ends
+API wait               ends    ends    ends       ends       ends    denied  ends      ends
+give                   ends    ends    ends       ends       ends    denied  ends      ends
+claim                  stays   stays   stays      stays      stays   denied  stays     stays
+claim --wait           stays   stays   stays      stays      stays   denied  stays     stays
+API wait, lasting      stays*  stays*  stays*     stays*     stays*  denied  stays*    stays*
+take, then claim       stays   stays   stays      stays      stays   denied  stays     stays
+claim, then take       stays   stays   stays      stays      stays   denied  stays     stays
+reserve                resvd   resvd   resvd      resvd      resvd   denied  resvd     resvd
+reserved, give         resvd   resvd   resvd      resvd      resvd   denied  resvd     resvd
+reserved, ask, give    ends    ends    ends       ends       ends    denied  ends      ends
+reserved, wait, give   ends    ends    ends       ends       ends    denied  ends      ends
+undo after a program   ends    ends    ends       ends       ends    denied  ends      ends
+undo after take        ends    ends    ends       ends       ends    denied  ends      ends
+undo after claim       stays*  stays*  stays*     stays*     stays*  denied  stays*    stays*
+undo after reserve     resvd   resvd   resvd      resvd      resvd   denied  resvd     resvd
 """
 # How long a wrong change of a lock gets to show itself. The watcher needs a second to believe a closing.
 SETTLING_SECONDS = 3
@@ -50,7 +49,8 @@ SETTLING_SECONDS = 3
 def expected_results(column, restarts):
     header, *rows = (re.split("  +", line) for line in TABLE.strip().splitlines())
     assert header[1:] == list(PROGRAMS) and [row[0] for row in rows] == list(WAYS)
-    return {row[0]: row[header.index(column)].split("/")[-1 if restarts else 0] for row in rows}
+    starred = "ends" if restarts else "stays"
+    return {row[0]: row[header.index(column)].replace("stays*", starred) for row in rows}
 
 
 class Newsroom:
@@ -62,7 +62,6 @@ class Newsroom:
         self.has_files, self.restarts = has_files, restarts
         self.articles = {way: self.create(f"story-{number}") for number, way in enumerate(WAYS)}
         self.ada.watch_folder()
-        self.ada.settings["BYLINE_BOARD_PORT"] = free_port()
 
     def create(self, name):
         if not self.has_files:

@@ -36,15 +36,15 @@ class Tab:
     """A session in which an article is claimed."""
 
     def __init__(self, browser, article):
-        self.browser, self.article, self.session, self.claim = browser, article, None, None
-        self.connect()
+        self.article, self.session, self.claim = article, None, None
+        self.connect(browser)
 
-    def connect(self):
+    def connect(self, browser):
         """Also returns to the session, as after a reload or a restart of the daemon."""
-        self.stream = self.browser.send("POST", "sessions", {"session": self.session})
+        self.browser, self.stream = browser, browser.send("POST", "sessions", {"session": self.session})
         event = next(line for line in self.stream if line.startswith(b"data:"))
         self.session = json.loads(event[5:])["session"]
-        answer = self.browser.post(on_lock(self.article, "claim"), session=self.session, resume=self.claim)
+        answer = browser.post(on_lock(self.article, "claim"), session=self.session, resume=self.claim)
         self.claim = answer["lock"]["claim"]
 
     def close(self):

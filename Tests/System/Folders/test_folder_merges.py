@@ -2,6 +2,7 @@
 
 import pytest
 from editor_programs import Vim, arrives, start_syncthing
+from harness import steadily
 from kit import eventually
 from tools import needs_editors
 
@@ -65,8 +66,8 @@ def test_a_merge_does_not_restore_a_deleted_sentence_and_makes_an_older_window_s
     eventually("the conflict ends for both", lambda: ada.sh(conflicts) == grace.sh(conflicts) == "[]\n", 60)
 
 
-def test_a_merge_of_a_text_that_nobody_has_opened_raises_no_alert(lab, stations):
-    """A merge claims the article in a session, as a notification's Wait does."""
+def fork(lab, stations):
+    """Both edit the story while they are apart. Afterwards it is free."""
     ada, grace = stations
     lab("cable", 1, "down")
     edit(grace, "Three/Grace").command(":q")
@@ -79,9 +80,27 @@ def test_a_merge_of_a_text_that_nobody_has_opened_raises_no_alert(lab, stations)
     # Looking for Ada's text in the file would count as opening it.
     grace.is_told("fileChanged", "sync conflict", seconds=60)
 
+
+def test_a_merge_of_a_text_that_nobody_has_opened_raises_no_alert_and_leaves_no_lock(lab, stations):
+    """A merge claims the article in a session, as a notification's Wait does."""
+    ada, grace = stations
+    fork(lab, stations)
     grace.sh("byline merge story.md --yes")
     arrives(ada, "Grace.")
     assert grace.alerts("fileStale") == []
+    ada.sees_free()
+
+
+def test_a_merge_does_not_count_as_opening_an_article_that_was_taken_over(lab, stations):
+    ada, grace = stations
+    fork(lab, stations)
+    ada.sh("byline claim story.md")
+    grace.sees("Ada")
+    grace.sh("byline take story.md --yes; byline merge story.md --yes")
+    arrives(ada, "Grace.")
+    steadily("the lock stays", lambda: (grace.lock() or {}).get("untilOpened"), 3)
+    grace.sh("byline edit story.md -- true")
+    ada.sees_free()
 
 
 def test_both_editors_are_notified_of_a_conflict_between_programs_without_markers(stations):

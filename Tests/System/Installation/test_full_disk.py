@@ -1,15 +1,24 @@
-"""An admin's daemon whose writes fail.
+"""A daemon whose writes fail.
 
 The failure is injected into its system calls, because few kernels for tests have disk quotas, and root is
 exempt from them.
 """
 
 import pytest
+from harness import STORY
 from kit import eventually
 
 
 def members(host):
     return sorted(f"{member['editor']} {member['role']}" for member in host.byline("members"))
+
+
+def fill_disk(host, error="ENOSPC"):
+    """Returns the tracer. The disk is full until that is stopped."""
+    injection = ["-e", "trace=pwrite64", "-e", f"inject=pwrite64:error={error}"]
+    tracer = host.begin("strace", "-f", "-p", host.daemon.pid, *injection)
+    eventually("strace is attached", lambda: "attached" in tracer.stderr)
+    return tracer
 
 
 @pytest.mark.parametrize("error", ["ENOSPC", "EDQUOT"])
@@ -20,9 +29,7 @@ def test_an_admins_commands_fail_and_change_nothing_when_the_disk_is_full(lab, e
 
     ada, _, _ = lab.newsroom("Ada", "Grace", "Linus")
     before = members(ada)
-    injection = ["-e", "trace=pwrite64", "-e", f"inject=pwrite64:error={error}"]
-    tracer = ada.begin("strace", "-f", "-p", ada.daemon.pid, *injection)
-    eventually("strace is attached", lambda: "attached" in tracer.stderr)
+    tracer = fill_disk(ada, error)
     for command in ("remove Linus --yes", "promote Grace --yes", "invite"):
         result = ada.run(*command.split())
         assert result.returncode == 1 and "nothing was changed" in result.stderr
@@ -40,3 +47,22 @@ def test_an_admins_commands_fail_and_change_nothing_when_the_disk_is_full(lab, e
     ada.crash()
     ada.start_daemon()
     assert members(ada) == ["Ada admin", "Grace editor"]
+
+
+def test_reserving_on_a_full_disk_fails_and_says_that_it_lasts_only_until_a_restart(ada, grace):
+    fill_disk(ada)
+    ada.output("claim", "ferry")
+    for article in ("derby", "ferry"):
+        result = ada.run("claim", article, "--reserve")
+        assert result.returncode == 1 and "restart" in result.stderr, result
+        assert ada.lock(article)["reserved"]
+
+
+def test_renaming_a_reserved_file_on_a_full_disk_leaves_no_lock_under_the_old_name(ada, grace):
+    ada.watch_folder()
+    ada.byline("claim", STORY, "--reserve")
+    eventually("it is watched", lambda: ada.byline("versions", STORY))
+    fill_disk(ada)
+    ada.story.rename(ada.folder / "final.md")
+    assert eventually("the new name is locked", lambda: ada.lock("Articles/final.md"))["reserved"]
+    ada.sees_free()

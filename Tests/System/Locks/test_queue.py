@@ -6,7 +6,7 @@ import signal
 import pytest
 from background import PROMPTLY
 from editing import Editing
-from harness import GENEROUS
+from harness import GENEROUS, steadily
 from kit import eventually
 
 ARTICLE = "front-page"
@@ -103,3 +103,37 @@ def test_ask_wait_ends_with_the_answer_even_one_given_while_its_daemon_was_down(
     eventually("Linus asks", lambda: asks(ada) == [True])
     ada.output("answer", ARTICLE, "--give")
     assert asking.end().returncode == 0
+
+
+def test_an_editor_with_an_away_note_stands_behind_the_others_until_the_note_ends(lab, hosts):
+    def sees_line(*editors):
+        lab.everywhere(f"the line is {editors}", lambda host: host.line(ARTICLE) == list(editors))
+
+    ada, grace, linus = hosts
+    grace.output("away", "at a meeting")
+    assert "away note" in grace.output("ask", ARTICLE, "--within", "1h")
+    assert not any(member.get("away") for member in grace.get("presence"))
+    second = join_line(linus, 2, ada)
+    grace.output("away", "at lunch")
+    sees_line("Linus", "Grace")
+    grace.output("away", "--clear")
+    sees_line("Grace", "Linus")
+
+    grace.output("away", "at lunch")
+    grace.output("claim", "derby", "--reserve")
+    sees_line("Linus", "Grace")
+    ada.output("release", ARTICLE)
+    assert second.end(GENEROUS).returncode == 0
+    linus.output("release", ARTICLE)
+    ada.sees("Grace", article=ARTICLE)
+
+
+def test_a_wait_that_is_repeated_after_a_restart_keeps_the_away_note(lab, hosts):
+    ada, grace, linus = hosts
+    join_line(grace, 1, ada)
+    join_line(linus, 2, ada)
+    grace.output("away", "at lunch")
+    grace.stop_daemon()
+    grace.start_daemon()
+    lab.meet()
+    steadily("Grace stays behind Linus", lambda: ada.line(ARTICLE) == ["Linus", "Grace"], 4)

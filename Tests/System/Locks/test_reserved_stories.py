@@ -2,6 +2,7 @@
 
 import json
 
+from curl_guest import CurlGuest
 from harness import STORY, steadily
 from kit import eventually
 from peer import Peer
@@ -82,3 +83,75 @@ def test_an_agent_is_told_that_an_article_is_reserved(ada, grace):
         answer = call(tool, "derby")
         assert (answer["outcome"], answer["lock"]["isReserved"]) == ("refused", True), answer
         assert "the holder has reserved it, and may keep it for days" in answer["next"]
+
+
+def test_the_last_editor_in_the_office_is_warned_that_no_colleague_knows_of_a_reservation(lab):
+    ada, laptop, grace = lab.newsroom("Ada", "Ada", "Grace")
+    for one, other in ((ada, laptop), (laptop, ada)):
+        one.output("devices", "--add", other.device)
+    ada.output("seats", "enable")
+    CurlGuest.add(ada, "Mia", grace)
+    early = ada.run("claim", "early", "--reserve")
+    assert "It stays yours" in early.stdout and not early.stderr, early
+    grace.stop_daemon()
+    sees_gone(ada, "Grace")
+
+    reserved, released = ada.run("claim", "derby", "--reserve"), ada.run("release", "early")
+    for result, risk in ((reserved, "claim"), (released, "reserved")):
+        assert result.returncode == 0 and "no colleague knows" in result.stderr.lower(), result
+        assert risk in result.stderr and "stays yours" not in result.stdout, result
+    for command in ("claim", "release"):
+        assert not ada.byline(command, "ferry").get("warning")
+
+
+def test_the_only_editor_of_a_newsroom_reserves_and_releases_without_a_warning(lab):
+    (ada,) = lab.newsroom("Ada")
+    assert not ada.byline("claim", "derby", "--reserve").get("warning")
+    assert not ada.byline("release", "derby").get("warning")
+
+
+def test_a_reservation_is_assigned_with_a_notice_and_is_taken_back_with_its_note(lab):
+    ada, grace = lab.newsroom("Ada", "Grace")
+    ada.output("claim", "derby", "--reserve")
+    ada.output("give", "derby", "Grace")
+    assert ada.sees("Grace", article="derby")["reserved"]
+    eventually("Grace is notified", lambda: "reserved" in grace.output("notices", "--keep"))
+
+    grace.output("claim", "derby", "--note", "by six")
+    assert "reserved" not in ada.byline("take", "derby", "--yes")["lock"]
+    grace.sees("Ada", article="derby")
+    lock = grace.byline("undo")["lock"]
+    assert (lock["reserved"], lock["note"]) == (True, "by six")
+
+
+def test_only_a_reservation_keeps_its_lifetime_when_it_moves_to_a_linked_machine(lab):
+    desktop, laptop = lab.newsroom("Ada", "Ada")
+    for one, other in ((desktop, laptop), (laptop, desktop)):
+        one.output("devices", "--add", other.device)
+    desktop.output("claim", "derby", "--reserve")
+    desktop.output("claim", "ferry")
+    lab.agree_on_lock("ferry")
+    for article in ("derby", "ferry"):
+        laptop.output("take", article)
+        laptop.output("edit", article, "--", "true")
+    desktop.sees_free("ferry")
+    lock = desktop.lock("derby")
+    assert (lock["holder"]["device"], lock["reserved"]) == (laptop.device, True)
+
+
+def test_a_rekey_passes_on_only_reserved_stories(lab):
+    ada, grace, laptop = lab.up(3)
+    lab.hosts.remove(laptop)
+    lab.found("Ada", "Grace")
+    lab.start()
+    grace.output("claim", "derby", "--reserve", "--title", "Derby ends 2-2")
+    grace.output("claim", "ferry")
+    lab.agree_on_lock("ferry")
+    grace.stop_daemon()
+    answer = ada.output("rekey", "Grace", "--yes")
+    assert all(word in answer for word in ("reserved", "headline", "note")), answer
+    laptop.output("join", answer.split()[-1], "--name", "Grace", "--peer", ada.address())
+    laptop.start_daemon()
+    lock = ada.sees("Grace", article="derby")
+    assert (lock["holder"]["device"], lock["reserved"]) == (laptop.device, True)
+    steadily("the other lock has ended", lambda: not ada.lock("ferry"), 2)

@@ -84,6 +84,42 @@ def test_claim_does_not_reserve_but_reserve_in_the_menu_does(loopback, pair):
     assert grace.lock("derby")["token"] == claimed["token"]
 
 
+def test_new_story_reserves_a_name_that_was_released_today(loopback, pair):
+    ada, grace = pair
+    page = board_of(loopback, ada)
+    page.sees(row("derby"), "reserved")
+    grace.byline("release", "derby")
+    page.sees(row("derby"), "Grace had it")
+    page.click("#new-story")
+    page.fill("dialog [name=name]", "derby")
+    page.fill("dialog [name=note]", "by six")
+    page.key("Enter")
+    lock = grace.sees("Ada", article="derby")
+    assert (lock["reserved"], lock["note"]) == (True, "by six")
+
+
+def test_claim_makes_a_lock_that_was_taken_over_last_and_is_then_no_longer_offered(loopback, pair):
+    ada, _ = pair
+    page = board_of(loopback, ada)
+    ada.byline("take", "derby", "--yes")
+    page.sees(f"{row('derby')}[data-group=yours]")
+    page.choose("derby", "claim")
+    eventually("it lasts until it is released", lambda: "untilOpened" not in ada.lock("derby"))
+    page.until("Claim is gone", lambda: not page.number_of(f"{row('derby')} [data-verb=claim]"))
+    ada.output("edit", "derby", "--", "true")
+    assert ada.holder("derby") == "Ada"
+
+
+def test_the_last_editor_in_the_office_is_warned_when_reserving(loopback, pair):
+    ada, grace = pair
+    page = board_of(loopback, ada)
+    ada.byline("claim", "ferry")
+    grace.stop_daemon()
+    page.sees("[data-editor=Grace]", "Grace offline")
+    page.choose("ferry", "reserve")
+    assert "stays yours" not in page.sees("#toast", "colleague knows")
+
+
 def test_a_gift_has_a_card_until_it_is_dismissed(loopback, pair):
     ada, grace = pair
     page = board_of(loopback, ada)

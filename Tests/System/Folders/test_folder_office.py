@@ -145,7 +145,7 @@ def test_libreoffice_refuses_to_save_after_a_take_over_that_its_machine_missed(f
     own = ada.text(MARKER)
     ada.host.stop_daemon()
     grace.sh("""byline take story.odt --yes --now --offline
-        byline edit story.odt -- sh -c 'echo >> story.odt'; byline release story.odt""")
+        byline edit story.odt -- sh -c 'echo >> story.odt'""")
     ada.host.start_daemon()
     wait("it is replaced", lambda: ada.text(MARKER).startswith("Grace on host-2,"))
     # As Syncthing does when it keeps old versions.

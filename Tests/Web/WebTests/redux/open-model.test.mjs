@@ -1,16 +1,21 @@
 // Three tabs of two editors use `byline.open` at random: they type, delete paragraphs and rows, save, publish and crash.
 // Loads and saves are slow, fail or lose their answers, and the server normalizes what it stores.
 // BYLINE_MODEL_SEEDS sets the number of seeds.
+//
+// BYLINE_MODEL_RECORDS names a folder that gets each seed's requests and snapshots. To check that a change keeps the
+// module's behaviour, record before and after it, and compare the two folders with `diff -r`.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { DraftText } from "../../../../Sources/Web/redux/src/draft-text.js";
 import { Writer } from "../../../../Sources/Web/redux/src/writer.js";
 import { mayStore } from "./model-browser.mjs";
+import { ModelRecord, seedIDs } from "./model-record.mjs";
 import { pass, withOffice } from "./open-office.mjs";
 import { randomFrom } from "./random.mjs";
 
 const seeds = Number(process.env.BYLINE_MODEL_SEEDS ?? 40);
+const recordFolder = process.env.BYLINE_MODEL_RECORDS;
 const steps = 60;
 
 const lineFields = ["title", "lead"];
@@ -46,6 +51,7 @@ class Day {
   lastID = 0;
   faults = [];
   log = [];
+  record = new ModelRecord();
   counts = {
     saves: 0, autosaves: 0, publications: 0, failedPublications: 0, merges: 0, paragraphMerges: 0, partialConflicts: 0,
     drafts: 0, deletions: 0,
@@ -68,6 +74,7 @@ class Day {
   }
 
   async load(tab) {
+    this.record.noteRequest(tab.name, "CMS load");
     await this.travel(tab);
     const { text, revision } = structuredClone(this.stored);
     await this.travel(tab);
@@ -106,6 +113,7 @@ class Day {
 
   async save(tab, form, text, permit) {
     const words = wordsOf(text);
+    this.record.noteRequest(tab.name, "CMS save", text, permit);
     this.checkRequest(tab, words, permit);
     await this.travel(tab);
     if (!mayStore(this.stored, permit)) throw new Error("the CMS has a newer text");
@@ -125,6 +133,7 @@ class Day {
     });
     let last = form.getSnapshot();
     form.subscribe((now) => {
+      this.record.noteSnapshot(tab.name, now);
       const begins = (news) => now.message.includes(news) && !last.message.includes(news);
       const hasOwnParagraph = () => now.text.body.split(/\s+/).some((word) => word && !this.everStored.has(word));
       if (begins("were merged")) this.counts.merges += 1;
@@ -239,7 +248,7 @@ class Day {
 
   /** Returns the words that an editor finds in the article and in the drafts. */
   async findWords(desk) {
-    const tab = new Tab(desk);
+    const tab = new Tab(desk, "last tab");
     tab.form = tab.byline.open("budget", { user: desk.member.editor, load: () => this.load(tab) });
     await pass(3000);
     const texts = [this.stored.text, tab.now.text];
@@ -254,7 +263,9 @@ class Day {
 
 async function play(seed) {
   const day = new Day(seed);
+  seedIDs(seed);
   await withOffice(async ({ ada, grace, linus }) => {
+    for (const { member } of [ada, grace]) member.fetch = day.record.recording(member.editor, member.fetch);
     const tabs = [ada, ada, grace].map((desk, place) => new Tab(desk, `tab ${place}`));
     tabs.forEach((tab) => day.open(tab));
     for (let step = 0; step < steps; step += 1) await day.step(tabs, linus);
@@ -274,10 +285,18 @@ test("no typed word is lost, no deleted one returns, and only reviewed text is s
   const totals = {};
   for (let seed = 1; seed <= seeds; seed += 1) {
     const day = await play(seed);
+    if (recordFolder) day.record.write(recordFolder, `seed-${seed}`);
     assert.deepEqual(day.faults, [], `seed ${seed}: ${day.faults}\n${day.log.join("\n")}`);
     for (const [name, count] of Object.entries(day.counts)) totals[name] = (totals[name] ?? 0) + count;
   }
   assert.ok(Object.values(totals).every((count) => count > seeds / 4), `too little has happened: ${JSON.stringify(totals)}`);
+});
+
+test("two runs of a seed have the same record", async () => {
+  const [first, second] = [(await play(2)).record, (await play(2)).record];
+  assert.ok(first.requests.length > steps && first.snapshots.length > steps);
+  assert.deepEqual(second.requests, first.requests);
+  assert.deepEqual(second.snapshots, first.snapshots);
 });
 
 /** The expected fault, a method, and its replacement, which gets the object, a call of the real method, and the arguments. */

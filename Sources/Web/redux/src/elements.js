@@ -1,6 +1,7 @@
 // The custom elements <byline-lock> and <byline-holder>. Their classes are made on demand, because the
 // module also runs where there is no HTMLElement.
 
+import { elementForm } from "./element-form.js";
 import { ContentWatcher, pressEvents } from "./form-content.js";
 import { listenWithFrames } from "./frames.js";
 import { LockBar } from "./lock-bar.js";
@@ -124,7 +125,7 @@ const lockElementClass = (parts) => class extends HTMLElement {
     const article = shownArticle(this);
     if (article === this.#control?.article) return;
     this.#control?.end();
-    this.#control = article ? new LockControl(article, this, parts, this.#render) : null;
+    this.#control = article ? new LockControl(article, elementForm(this), parts, this.#render) : null;
     this.#control?.begin(this.#hasDraft);
     this.#hasDraft &&= !article;
     this.#render();
@@ -133,11 +134,9 @@ const lockElementClass = (parts) => class extends HTMLElement {
   #render = () => {
     // The news may be a take-over, which must not pass over her last press.
     this.#content.compare();
-    const control = this.#control;
     // A new article has no id yet, so nobody else can have it.
     /** @type {LockView} */
-    const view = control?.view ?? { state: "editing", text: "" };
-    if (view.state === "editing" && control) control.wasEditable = true;
+    const view = this.#control?.view ?? { state: "editing", text: "" };
     const isEditable = view.state === "editing" || Boolean(view.allowsTyping);
     if (!isEditable) this.#content.forget();
     this.#bar.show(view, isEditable);

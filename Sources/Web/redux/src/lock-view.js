@@ -9,15 +9,15 @@ import {
 } from "./status.js";
 
 /** @import { ArticleStatus, Handover, Lock, NewsroomEvent, NewsroomState, Offer } from "../byline-redux.js" */
+/** @import { LockPhase } from "./lock-state.js" */
 
 /**
- * What only the element knows.
+ * What only the form's LockControl knows.
  * @typedef {object} LockProgress
- * @property {"take" | "takeAnyway" | "busy" | "load" | "loading" | null} step the first two ask for confirmation, and
- *   `load` for a press
+ * @property {LockPhase} phase
  * @property {boolean} hasOwnText whether the form may have text that is saved nowhere
  * @property {boolean} [risksText] whether a load may replace changes, including any that the element did not notice
- * @property {NewsroomEvent | null} loss the daemon's report of it
+ * @property {NewsroomEvent} [loss] the daemon's report of it
  * @property {boolean} [hasNewerSave] whether a later save is known, and not only possible
  * @property {boolean} [mayKeepText] whether she may continue with her text, and leave its check to the server
  * @property {boolean} [isConfirmingLoad] whether she is asked before her text is replaced
@@ -78,6 +78,9 @@ export function loadFailureText(thrown) {
   return error ? asSentence(t("The text could not be loaded: {error}", { error })) : t("The text could not be loaded.");
 }
 
+/** @param {LockPhase} phase */
+const needsTextAfterClaim = (phase) => phase === "awaitsGrant" || phase === "awaitsChoice";
+
 const copyAdvice = () => t("Your text is still below: copy what you want to keep.");
 
 /**
@@ -101,7 +104,7 @@ export function lockView(state, article, progress) {
   }
   const editing = findEntity(state.editing, article)?.status;
   const claiming = () => unconfirmedView({ state: "waiting", text: t("Claiming the article…"), isBrief: true }, progress);
-  if (progress.step === "loading") return { state: "waiting", text: t("Loading the text…") };
+  if (progress.phase === "loading") return { state: "waiting", text: t("Loading the text…") };
   if (isColleagues && status.offers.includes("withdraw")) {
     const [text, choices] = [joinSentences(absence, status.detail), status.offers.map(choiceOf)];
     return unconfirmedView({ state: "waiting", text, choices }, { mayTypeOn: progress.mayTypeOn });
@@ -110,8 +113,8 @@ export function lockView(state, article, progress) {
   if (editing === "yielding") {
     return { state: "waiting", text: t("This article is passing to a colleague…"), isUrgent: progress.hasOwnText };
   }
-  if (progress.step === "busy" || editing !== "held" && editing !== "stale") return claiming();
-  if (progress.step === "load" || editing === "stale") return outdatedView(progress);
+  if (progress.phase === "claiming" || editing !== "held" && editing !== "stale") return claiming();
+  if (needsTextAfterClaim(progress.phase) || editing === "stale") return outdatedView(progress);
   if (lock?.state === "unverified") {
     return unconfirmedView({ state: "offline", text: unverifiedText(progress), choices: [editAnyway()] }, progress);
   }
@@ -130,14 +133,14 @@ function unverifiedText({ wasTakenAnyway, mayWaiveLock, isConfirmationRefused })
 }
 
 /** @type {(progress: LockProgress) => LockView} */
-function outdatedView({ step, hasNewerSave, hasOwnText, risksText, mayKeepText, isConfirmingLoad }) {
+function outdatedView({ phase, hasNewerSave, hasOwnText, risksText, mayKeepText, isConfirmingLoad }) {
   if (isConfirmingLoad) {
     return {
       state: "outdated", isUrgent: true, choices: [["loadNow", t("Replace my text")], ["cancel", t("Cancel")]],
       text: t("Replace your text with the current one? Your unsaved changes will be lost, unless you copy them first."),
     };
   }
-  const news = step === "load" ? t("The article is yours now.") : newerSaveText(hasNewerSave);
+  const news = needsTextAfterClaim(phase) ? t("The article is yours now.") : newerSaveText(hasNewerSave);
   const advice = mayKeepText
     ? t("You can keep your text, but you can save it only if nobody has saved a newer one.") : copyAdvice();
   /** @type {[string, string][]} */
@@ -172,7 +175,7 @@ function editingView({ detail, offers }, { needsSubmission }) {
   return { state: "editing", text: joinSentences(detail, advice), choices: offers.map(choiceOf), isUrgent: true };
 }
 
-/** @param {NewsroomEvent | null} event */
+/** @param {NewsroomEvent | undefined} event */
 function lossText(event) {
   if (event?.by && event.reason === "takenOver") return t("{name} took this article over.", named(event.by));
   if (event?.by && event.reason === "tie") return t("{name} opened this article at the same time.", named(event.by));
@@ -192,7 +195,7 @@ function holdingText(lock, isLost) {
 }
 
 /** @type {(state: NewsroomState, article: string, progress: LockProgress, isLost: boolean) => LockView} */
-function lockedView(state, article, { step, hasOwnText, loss }, isLost) {
+function lockedView(state, article, { phase, hasOwnText, loss }, isLost) {
   const lock = findEntity(state.locks, article);
   const { holder, detail, offers } = articleStatus(state, article);
   /** @type {(news: string, ...choices: [string, string][]) => LockView} */
@@ -209,12 +212,12 @@ function lockedView(state, article, { step, hasOwnText, loss }, isLost) {
     return { ...view("", ["edit", t("Edit here")]), text };
   }
   const absence = absenceText(state, lock);
-  if (step === "take") {
+  if (phase === "confirmsTake") {
     const question = t(
       "Take this article from {name}? Changes that are not saved in time stay on their screen.", named(lock.holder));
     return view(joinSentences(absence, question), ["takeNow", t("Take over")], ["cancel", t("Cancel")]);
   }
-  if (step === "takeAnyway") {
+  if (phase === "confirmsTakeAnyway") {
     const question = t("Take this article anyway? If you both edit it, there will be two texts.");
     const risk = mayBeUnsaved(lock) && t("Unsaved changes would stay on that machine.");
     const warning = joinSentences(absence, risk, question);

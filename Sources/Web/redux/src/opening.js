@@ -18,6 +18,7 @@ import { Writer } from "./writer.js";
 /** @import { DraftStore } from "./draft-store.js" */
 /** @import { LoadMode } from "./draft-text.js" */
 /** @import { ElementParts } from "./lock-control.js" */
+/** @import { LockedForm } from "./lock-facts.js" */
 /** @import { LockView } from "./lock-view.js" */
 
 /** Milliseconds after which a load has failed. */
@@ -121,10 +122,15 @@ export class Opening {
     signal.addEventListener("abort", store.watch(this.#update));
     if (this.isReader) return this.#update();
     if (this.#newArticle) return void this.reload("replace");
-    const host = { load: () => this.#load("replace"), isUnsaved: () => this.text.isUnsaved };
-    this.#control = new LockControl(this.#article, host, this.#parts, this.#update);
+    /** @type {LockedForm} */
+    const form = {
+      initial: () => ({ title: this.#option("title") }),
+      facts: () => ({ canLoad: true, mergesLoads: true, savesBySubmission: false, isUnsaved: this.text.isUnsaved }),
+      load: () => this.#load("replace"),
+    };
+    this.#control = new LockControl(this.#article, form, this.#parts, this.#update);
     editor.yields.set(this.#article, () => this.writer.save("yield"));
-    this.#control.begin(false, this.#option("title"));
+    this.#control.begin();
   }
 
   end() {
@@ -318,14 +324,14 @@ export class Opening {
     const { editor } = this.#parts;
     const { state, choices = [] } = this.#view;
     const mayWaiveLock = choices.some(([verb]) => verb === "confirm") && !editor.find(this.#article)?.permits.isLockWaived;
-    if (mayWaiveLock && editor.worksWithoutDaemon(this.#article)) return void this.#control?.press("confirm");
+    if (mayWaiveLock && editor.worksWithoutDaemon(this.#article)) return this.#control?.goOnWithoutLock();
     if (this.#control?.isBusy) return;
     editor.viewing.set(this, this.#article, this.#isReading);
     if (state === "editing") this.#loadedAfter = null;
     if (this.#loadedAfter === this.#news || !this.#isReading && state !== "outdated") return;
     const hasTyped = this.text.isUnsaved && this.text.isTouched;
     if (this.#isReading || hasTyped) this.reload("merge");
-    else this.#control?.press("load");
+    else this.#control?.loadCurrentText();
   }
 
   /** @param {boolean | undefined} isBrief */
@@ -372,15 +378,13 @@ export class Opening {
     const hasChanged = Object.entries(next).some(([name, value]) => !Object.is(value, Reflect.get(last, name)));
     if (hasChanged) this.snapshot = next;
     queueMicrotask(() => this.#follow());
-    if (this.#control) this.#report(this.#control);
+    if (this.#control) this.#report();
     if (hasChanged) for (const listener of [...this.listeners]) safely(listener);
   };
 
-  /** @param {LockControl} control */
-  #report(control) {
+  #report() {
     const { editor } = this.#parts;
     const { isUnsaved } = this.snapshot;
-    control.wasEditable ||= this.snapshot.state === "editing";
     if (this.text.state || this.#loadFailure) this.#searchDrafts();
     // The control's start after a load clears the mark.
     const mark = editor.find(this.#article)?.changes.state;

@@ -8,9 +8,18 @@ export const reasons = {
   changed: "it expects behaviour that was changed on purpose",
 };
 
+const elementFormImport = 'import { elementForm } from "../../../../Sources/Web/redux/src/element-form.js";';
+
 /** By release: a file, a text in it, and its replacement. They change how the tests use the module, and no assertion. */
 export const adaptations = {
-  "0.23.0": [["merge.test.mjs", "src/merge.js", "src/json.js"]],
+  "0.23.0": [
+    ["merge.test.mjs", "src/merge.js", "src/json.js"],
+    ["situations.test.mjs", 'step: "takeAnyway"', 'phase: "confirmsTakeAnyway"'],
+    ...["lock-control.test.mjs", "take-anyway.test.mjs"].flatMap((file) => [
+      [file, "import { LockControl }", `${elementFormImport}\nimport { LockControl }`],
+      [file, 'LockControl("budget", element,', 'LockControl("budget", elementForm(element),'],
+    ]),
+  ],
 };
 
 /** @param {string} name */

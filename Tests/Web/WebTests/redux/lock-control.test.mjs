@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { stopEditingArticle } from "../../../../Sources/Web/redux/byline-redux.js";
 import { actionOfEvent } from "../../../../Sources/Web/redux/src/actions.js";
+import { elementForm } from "../../../../Sources/Web/redux/src/element-form.js";
 import { LockControl } from "../../../../Sources/Web/redux/src/lock-control.js";
 import { StoreBridge } from "../../../../Sources/Web/redux/src/store.js";
 import { assertOutdated, leave, mayStore, pass, receiverOf, revisionKinds, withTabs } from "./model-browser.mjs";
@@ -18,7 +19,7 @@ function mount(page, text = page.loaded, load = undefined) {
   if (page.control) page.control.end();
   else store.dispatch(stopEditingArticle("budget", { owner: "form" }));
   page.text = text;
-  page.control = new LockControl("budget", element, parts, () => {});
+  page.control = new LockControl("budget", elementForm(element), parts, () => {});
   page.control.begin(false);
   return pass(300);
 }

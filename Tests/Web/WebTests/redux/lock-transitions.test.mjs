@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { actionOfEvent } from "../../../../Sources/Web/redux/src/actions.js";
 import { Editor } from "../../../../Sources/Web/redux/src/editor.js";
+import { elementForm } from "../../../../Sources/Web/redux/src/element-form.js";
 import { LockControl } from "../../../../Sources/Web/redux/src/lock-control.js";
 import { StoreBridge } from "../../../../Sources/Web/redux/src/store.js";
 import { receiverOf } from "./model-browser.mjs";
@@ -38,7 +39,7 @@ class LockPage {
       load: hasLoad ? load : undefined,
     };
     const parts = { editor: this.editor, store: this.store, http: { request } };
-    this.control = new LockControl("budget", element, parts, () => {});
+    this.control = new LockControl("budget", elementForm(element), parts, () => {});
     await settled(this.control.begin(hasDraft));
     return this;
   }
@@ -51,7 +52,9 @@ class LockPage {
 
   press(verb) { return settled(this.control.press(verb)); }
 
-  hear(event) { this.store.deliver(actionOfEvent({ article: "budget", lock: this.store.state.locks.entities.budget, ...event })); }
+  hear(event) {
+    this.store.deliver(actionOfEvent({ article: "budget", lock: this.store.state.locks.entities.budget, ...event }));
+  }
 }
 
 const scenario = (name, body, options) =>

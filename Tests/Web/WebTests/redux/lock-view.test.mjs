@@ -24,7 +24,7 @@ test("the form is editable only with a verified lock, a current text and a conne
     [stateOf("stale", held), "outdated", ["load"]],
     [stateOf("lost", null), "lost", ["edit"]],
   ]) {
-    const view = lockView(state, "budget", { step: null, hasOwnText: false, loss: null });
+    const view = lockView(state, "budget", { phase: "idle", hasOwnText: false });
     assert.deepEqual([view.state, (view.choices ?? []).map(([verb]) => verb)], [expected, verbs], view.text);
   }
 });

@@ -11,7 +11,7 @@ import { ada, arrival, article, lockChange, pendingClaim, sliceIn, snapshots } f
 /** Returns the bar's text and its buttons' labels, in a tab whose claim has that status. */
 function barOf(slice, status = "refused", progress = {}) {
   const state = reducer(slice, events.editingChanged({ article, status }));
-  const { text, choices = [] } = lockView(state, article, { step: null, ...progress });
+  const { text, choices = [] } = lockView(state, article, { phase: "idle", ...progress });
   return [text, ...choices.map(([, label]) => label)];
 }
 
@@ -135,7 +135,7 @@ test("the bar says if an absent holder may have unsaved changes", () => {
 
 test("the warning before Take over anyway mentions unsaved changes", () => {
   const slice = sliceIn("firstIn", lockChange("firstIn", { changes: { state: "possiblyUnsaved" } }));
-  const [text] = barOf(slice, "refused", { step: "takeAnyway" });
+  const [text] = barOf(slice, "refused", { phase: "confirmsTakeAnyway" });
   assert.match(text, /^Grace cannot be reached.* Unsaved changes would stay on that machine\. Take this article anyway/);
 });
 

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startEditingArticle } from "../../../../Sources/Web/redux/byline-redux.js";
 import { actionOfEvent } from "../../../../Sources/Web/redux/src/actions.js";
+import { elementForm } from "../../../../Sources/Web/redux/src/element-form.js";
 import { LockControl } from "../../../../Sources/Web/redux/src/lock-control.js";
 import { StoreBridge } from "../../../../Sources/Web/redux/src/store.js";
 import { pass, receiverOf, withTabs } from "./model-browser.mjs";
@@ -34,7 +35,7 @@ const settled = async (promise) => (await Promise.all([promise, pass(1500)]))[0]
 async function mount({ byline, editor, store }) {
   const bridge = receiverOf(StoreBridge, "listen", byline.listen);
   const element = { getAttribute: () => null, hasAttribute: () => false, querySelector: () => null };
-  const control = new LockControl("budget", element, { editor, store: bridge }, () => {});
+  const control = new LockControl("budget", elementForm(element), { editor, store: bridge }, () => {});
   await settled(control.begin(false));
   const lock = store.getState().byline.locks.entities.budget;
   const report = (state) => bridge.deliver(actionOfEvent({ event: "refreshed", locks: [{ ...lock, state }] }));

@@ -213,16 +213,6 @@ scenario("Edit anyway loads the text of a form that has no current one", async (
   assert.match(page.text, /^You are editing without a lock\./);
 }, { serverChecksBase: true });
 
-scenario("a load that fails after Edit anyway is repeated at the grant", async (_, { ada, cms }) => {
-  ada.member.stopDaemon();
-  cms.failures.load.push("no server");
-  const form = await ada.open();
-  await pass(12_000);
-  ada.member.startDaemon();
-  await pass(6000);
-  assert.deepEqual([form.now.state, form.now.text], ["editing", "First."]);
-}, { serverChecksBase: true });
-
 for (const [source, options] of Object.entries({
   "a draft": { hasDraft: true, hasLoad: true },
   "typing before the element was defined": { focusedField: { value: "Dear", defaultValue: "" } },

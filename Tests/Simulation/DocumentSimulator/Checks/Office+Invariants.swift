@@ -108,9 +108,10 @@ extension Office {
     /// Whether Byline can see the editor's program. An outdated buffer does not count, because the
     /// editor may close it in order to open the current text.
     private func isVisiblyOpen(under lock: Lock, on machine: Machine) -> Bool {
-        guard let program = machine.program, machine.isAwake, machine.hasFolder else {
-            return false
-        }
+        // After a rename, the program has the new name's article open.
+        guard let program = machine.program, machine.isAwake, machine.hasFolder,
+            machine.directory.files[program.name] != nil
+        else { return false }
         switch program.kind {
         case .unmarked, .emacs: return false
         case .vim, .nano, .libreOffice: return machine.watcher != nil && program.hasMarker

@@ -29,7 +29,7 @@ import Testing
         try DatabaseMigrator(frozen(release, database)).migrate(rebuilt)
         // The index of tenures is a cache, which no migration creates.
         let cache = """
-            type = 'trigger' OR tbl_name IN
+            type = 'trigger' OR tbl_name LIKE 'tenure_rules%' OR tbl_name IN
                 ('tenures', 'stale_articles', 'past_tenures', 'stale_claims', 'dropped_claims')
             """
         for query in [

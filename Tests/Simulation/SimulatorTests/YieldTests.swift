@@ -123,12 +123,13 @@ extension Cluster {
         #expect(cluster[2].handover(article).map { $0.changes == nil } == true)
     }
 
-    @Test func `a take-over needs no confirmation if an idle holder saves in response to it`()
-        throws
-    {
+    @Test func `an idle holder's unsaved changes need one confirmation, and no second`() throws {
         let cluster = Cluster.typing(in: article)
         cluster.run(.seconds(130))
-        cluster[1].ask(.take(article, ClaimDetails(), offline: false))
+        let lock = try #require(cluster[1].lock(article)?.claim)
+        let unconfirmed = Command.take(article, ClaimDetails(), offline: false)
+        #expect(cluster[1].ask(unconfirmed) == .refused(lock, .needsConfirmation))
+        cluster[1].take(article)
         cluster.run(.milliseconds(100))
         _ = cluster[0].check(article)
         cluster.run(.seconds(2))

@@ -10,7 +10,7 @@
 
 extension KeyedDecodingContainer {
     /// Synthesized decoders call this for a ``DefaultFalse`` field.
-    public func decode(_: DefaultFalse.Type, forKey key: Key) throws -> DefaultFalse {
+    public func decode(_ type: DefaultFalse.Type, forKey key: Key) throws -> DefaultFalse {
         DefaultFalse(wrappedValue: try decodeIfPresent(Bool.self, forKey: key) ?? false)
     }
 }

@@ -12,10 +12,7 @@ extension Wording {
             return join([request, outlook(forHolder: event)])
         case .missed: return missedRequest(event)
         case .answered: return answer(event, facts)
-        case .given:
-            let reservation =
-                event.lock?.reserved == true ? t("It stays reserved until you release it.") : nil
-            return join([gift(event), reservation, event.lock?.notableHandover.map(text(of:))])
+        case .given: return join([gift(event)] + details(ofReceived: event.lock))
         case .lost where event.reason == .takenOver:
             let subject = detail("you lost \(article): ") ?? ""
             return join([subject + takeover(event)] + aftermath(of: event, facts))
@@ -174,6 +171,13 @@ extension Wording {
         return event.reason == .unanswered
             ? t("{name} did not answer, so {article} is yours.", values(of: event))
             : t("{name} handed {article} over to you.", values(of: event))
+    }
+
+    private func details(ofReceived lock: Lock?) -> [String?] {
+        [
+            lock?.reserved == true ? t("It stays reserved until you release it.") : nil,
+            lock?.notableHandover.map(text(of:)),
+        ]
     }
 
     private func takeover(_ event: Event) -> String {

@@ -27,7 +27,8 @@ extension LocalNewsroom {
                     .release(
                         try id(call.article), revision: try revision(request.revision),
                         note: try note(request.note),
-                        session: try exclusiveSession(of: request), agent: try agent(request.agent)),
+                        session: try exclusiveSession(of: request),
+                        agent: try agent(request.agent)),
                     respond)
             },
             Route(.check) { call, request in

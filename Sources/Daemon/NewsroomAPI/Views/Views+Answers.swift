@@ -93,14 +93,7 @@ extension Views {
             let place = id.flatMap { state.locking.place(of: state.member, for: $0) } ?? place
             return LockAnswer(.waiting, "", lock: lock(for: command), place: place)
         case .asked(let claim): return asked(claim)
-        case .heard(let heard):
-            let event = answer(heard)
-            facts.heard = event.text
-            let refusal: RefusalWord? =
-                event.answer == .later ? nil : heard.isExpiry ? .expired : .declined
-            return LockAnswer(
-                refusal == nil ? .asked : .refused, "", lock: event.lock, refusal: refusal,
-                question: event.notice)
+        case .heard(let heard): return answer(after: heard, &facts)
         case .answered(let claim, let asker):
             return LockAnswer(.answered, "", lock: lock(claim), next: holder(asker))
         case .free:
@@ -128,6 +121,16 @@ extension Views {
             throw .internal(
                 "the daemon produced a reply that does not match the request; check the log")
         }
+    }
+
+    private func answer(after heard: ReceivedAnswer, _ facts: inout AnswerFacts) -> LockAnswer {
+        let event = answer(heard)
+        facts.heard = event.text
+        let refusal: RefusalWord? =
+            event.answer == .later ? nil : heard.isExpiry ? .expired : .declined
+        return LockAnswer(
+            refusal == nil ? .asked : .refused, "", lock: event.lock, refusal: refusal,
+            question: event.notice)
     }
 
     private func forbidden(_ cause: WarningCode, _ message: String) -> APIError {

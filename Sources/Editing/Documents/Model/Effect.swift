@@ -40,7 +40,7 @@ package enum Effect: Hashable, Sendable {
     /// Notifies the colleagues' watchers of a change that ignored the lock.
     case broadcast(ChangeMessage)
     case reportActivity
-    /// After a rename, moves a lock that no session ends: claims the new article, and releases this one.
+    /// After a rename, moves a lasting lock: claims the new article, and releases this one.
     case moveClaim(Lock, to: String)
     case alert(Alert)
     /// Grants or refuses an agent's request to write.

@@ -29,7 +29,7 @@ extension Lock {
     /// Whether this machine's editor holds the lock, and not a colleague or a local agent.
     package var isEditorsOwn: Bool { holder.isThisEditor }
 
-    /// Whether this machine holds the lock outside any session, so that no program reports its saves.
+    /// Whether this machine holds the lock without a session, so that no program reports its saves.
     package var isClaimedByHand: Bool { holder.isSelf && isLasting && context == nil }
 
     /// Whether the claim outlasts its sessions.

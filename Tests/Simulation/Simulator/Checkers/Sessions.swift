@@ -4,9 +4,9 @@ internal import Replication
 /// Checks that a claim is released on time after its last session disconnects or its lease ends,
 /// and not earlier. The checker counts connections, claims and leases itself.
 ///
-/// It judges by what the user did, and not by the lifetime that the daemon shows. A lock may outlast
-/// the sessions that opened it only if the user claimed it by hand or it is reserved. A lock from a
-/// colleague may also stay for a script's unsaved changes, or as a guest's file.
+/// It judges by what the user did, and not by the lifetime that the daemon shows. A lock may
+/// outlast the sessions that opened it only if the user claimed it by hand or it is reserved. A
+/// lock from a colleague may also stay for a script's unsaved changes, or as a guest's file.
 final class Sessions: Checker {
     private struct Owned {
         var sessions: Set<SessionID>
@@ -140,9 +140,12 @@ final class Sessions: Checker {
             (.take(_, let details, _, _), .pending(let claim)):
             let isNew = isNew(claim)
             guard let id = details.session else {
-                if case .claim = command { claimedByHand(claim, host) }
+                if case .claim = command, !details.isUntilOpened { claimedByHand(claim, host) }
                 return
             }
+            // A merge does not open a lock.
+            let isOpen = isNew || runs[host.index]?.owned[claim.article]?.since == claim.since
+            guard isOpen || !details.isUntilOpened else { return }
             claimed(claim, isNew: isNew, in: id, host)
             if isNew, details.takesBack {
                 runs[host.index]?.owned[claim.article]?.isReceived = true

@@ -1,6 +1,7 @@
 // The open article. `byline.open` claims it, loads it, saves it before a take-over, and keeps unsaved changes as a draft.
 
 import { request } from "./api.js";
+import { newArticleID } from "./list.js";
 import { announceChange } from "./order.js";
 
 /** @import { ArticleOptions, ArticleSnapshot, BylineClient, OpenArticle } from "../redux/byline-redux.js" */
@@ -9,9 +10,6 @@ import { announceChange } from "./order.js";
 
 /** This CMS has no logins. If yours has, use the login's id, so that users do not get each other's drafts. */
 export const user = "editor";
-
-/** It names the draft of an article that has no id yet. */
-export const newArticleID = "new";
 
 const autosaveMilliseconds = 2000;
 

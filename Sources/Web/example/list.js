@@ -1,11 +1,13 @@
 // Renders the store: who is here, and the running order. <byline-holder> says who edits each article.
 
-import { newArticleID } from "./editor.js";
 import { flag, unflag } from "./flags.js";
 import { move } from "./order.js";
 
 /** @import { Byline, DraftList, Member } from "../redux/byline-redux.js" */
 /** @import { Article, Store } from "./order.js" */
+
+/** It names the draft of an article that has no id yet. */
+export const newArticleID = "new";
 
 /** @type {(selector: string, within?: ParentNode) => any} */
 const find = (selector, within = document) => within.querySelector(selector);

@@ -103,7 +103,7 @@ install_tier_tools() {
         install_tools 'code editors' need_python_packages .build/code-editors --no-deps \
             django-ace==1.44.0 django-codemirror6==1.0.1 wagtail-html-editor==1.0.1
     fi
-    if is_among "$1" long all; then
+    if [[ $1 != lab ]]; then
         # Debian has no Draft.js. Wagtail bundles it.
         install_tools 'Draft.js' need_python_packages .build/draft-js --no-deps wagtail==8.0.1
     fi

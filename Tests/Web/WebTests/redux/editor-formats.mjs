@@ -100,5 +100,5 @@ export const formats = {
     skip: !["schema-basic", "transform"].every((name) => existsSync(`${packages}/prosemirror-${name}`))
       && "needs Debian's node-prosemirror-schema-basic and node-prosemirror-transform",
   }],
-  "Draft.js": [draftJS, { skip: !existsSync(new URL("../packages", wagtail)) && "needs Draft.js, which scripts/test --long installs" }],
+  "Draft.js": [draftJS, { skip: !existsSync(new URL("../packages", wagtail)) && "needs Draft.js, which scripts/test installs" }],
 };

@@ -6,7 +6,7 @@ import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 
 const [folder, ...ports] = process.argv.slice(2);
-const manual = readFileSync(new URL("../../../../Sources/Documentation/integrator/README.md", import.meta.url), "utf8");
+const manual = readFileSync(new URL("../../../../Sources/Documentation/integrator/ServerCheck.md", import.meta.url), "utf8");
 const mayStore = new Function(`return ${manual.match(/^function mayStore.*?^}/ms)[0]}`)();
 
 let stored = { text: { title: "Budget", body: "" }, revision: 1 };

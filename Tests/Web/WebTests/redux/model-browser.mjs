@@ -15,7 +15,7 @@ const address = "https://cms.example/budget";
 /** What a server names as the base of a submission that had none. */
 const noText = 9999;
 
-const manual = readFileSync(new URL("../../../../Sources/Documentation/integrator/README.md", import.meta.url), "utf8");
+const manual = readFileSync(new URL("../../../../Sources/Documentation/integrator/ServerCheck.md", import.meta.url), "utf8");
 
 /** The server's rule, as the manual has it. */
 export const mayStore = new Function(`return ${manual.match(/^function mayStore.*?^}/ms)[0]}`)();

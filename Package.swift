@@ -51,7 +51,7 @@ func module(
     exclude: [String] = [], plugins: [Target.PluginUsage] = []
 ) -> Target {
     .target(
-        name: other ?? name(of: path), dependencies: withExports(dependencies),
+        name: other ?? name(of: path), dependencies: dependencies,
         path: top + "/" + path, exclude: exclude, swiftSettings: strict, plugins: plugins)
 }
 
@@ -59,7 +59,7 @@ func program(_ path: String, below top: String = "Sources", on dependencies: [Ta
     -> Target
 {
     .executableTarget(
-        name: name(of: path), dependencies: withExports(dependencies), path: top + "/" + path,
+        name: name(of: path), dependencies: dependencies, path: top + "/" + path,
         swiftSettings: strict)
 }
 
@@ -77,18 +77,9 @@ func layers(below name: String) -> [Target.Dependency] {
     ]
 }
 
-/// Adds the layers that `Newsroom` exports. Otherwise the target is not rebuilt when a type of
-/// theirs changes its size, and crashes.
-/// To see whether SwiftPM still needs this, remove it, add a field to a struct in `NewsroomValues`,
-/// and check that an incremental build recompiles the users of `Newsroom`.
-func withExports(_ dependencies: [Target.Dependency]) -> [Target.Dependency] {
-    let names = dependencies.compactMap {
-        if case .byNameItem(let name, _) = $0 { name } else { nil }
-    }
-    guard names.contains("Newsroom") else { return dependencies }
-    let exported = Set(layerNames.map { "Newsroom" + $0 }).subtracting(names)
-    return dependencies + exported.sorted().map { .target(name: $0) }
-}
+/// `Newsroom` with the layers that it exports, which its users must name for the same reason.
+let newsroom: [Target.Dependency] =
+    ["Newsroom"] + layerNames.map { .target(name: "Newsroom" + $0) }
 
 func systemLibrary(_ name: String, _ pkgConfig: String, from package: String) -> Target {
     .systemLibrary(
@@ -101,7 +92,7 @@ func tests(_ path: String, on dependencies: [Target.Dependency] = [], exclude: [
     -> Target
 {
     .testTarget(
-        name: name(of: path), dependencies: withExports(dependencies), path: "Tests/" + path,
+        name: name(of: path), dependencies: dependencies, path: "Tests/" + path,
         exclude: exclude,
         swiftSettings: strict + [.unsafeFlags(["-Onone"], .when(configuration: .release))])
 }
@@ -148,21 +139,21 @@ let daemon: [Target] = [
     module("Daemon/Logind", on: ["CDBus", logging]),
     module(
         "Daemon/Node",
-        on: nio + [
-            "BylineClient", "Discovery", "Newsroom", "Redux", "Replication", "Storage", "Transport",
+        on: nio + newsroom + [
+            "BylineClient", "Discovery", "Redux", "Replication", "Storage", "Transport",
             "Wire", logging, crypto,
         ]),
     module(
         "Daemon/NewsroomAPI",
-        on: files + [
-            "BylineClient", "FolderIdentity", "Hooks", "Languages", "LocalAPI", "Newsroom", "Node",
+        on: files + newsroom + [
+            "BylineClient", "FolderIdentity", "Hooks", "Languages", "LocalAPI", "Node",
             "Notifications", "Pairing", "Redux", "Replication", "Storage", "Transport", "Wire",
             logging, .product(name: "NIOCore", package: "swift-nio"), lifecycle,
         ]),
     module(
         "Daemon/Doctor",
-        on: files + [
-            "BylineClient", "Discovery", "FolderIdentity", "Languages", "Newsroom", "Replication",
+        on: files + newsroom + [
+            "BylineClient", "Discovery", "FolderIdentity", "Languages", "Replication",
             "Storage", "Transport", "Wire", subprocess,
         ]),
     module(
@@ -173,9 +164,9 @@ let daemon: [Target] = [
         ]),
     program(
         "Daemon/bylined",
-        on: files + nio + [
+        on: files + nio + newsroom + [
             "BylineClient", "CMalloc", "CSpawn", "CStartup", "Discovery", "Doctor", "Hooks",
-            "Languages", "LocalAPI", "Logind", "Newsroom", "NewsroomAPI", "Node", "Notifications",
+            "Languages", "LocalAPI", "Logind", "NewsroomAPI", "Node", "Notifications",
             "Pairing", "Redux", "Replication", "Seats", "Storage", "Transport", "TypedNames",
             "Wire", subprocess, argumentParser, logging,
             .product(name: "TOMLKit", package: "TOMLKit"), lifecycle, signals,
@@ -225,19 +216,19 @@ let editing: [Target] = [
 let simulation: [Target] = [
     module(
         "Simulation/Simulator", below: "Tests",
-        on: [
-            "Newsroom", "Redux", "Replication", "Wire",
+        on: newsroom + [
+            "Redux", "Replication", "Wire",
             .product(name: "HeapModule", package: "swift-collections"),
         ]),
     module(
         "Simulation/DocumentSimulator", below: "Tests",
-        on: [
-            "BylineClient", "DocumentNames", "Documents", "FileFacts", "Newsroom", "NewsroomAPI",
+        on: newsroom + [
+            "BylineClient", "DocumentNames", "Documents", "FileFacts", "NewsroomAPI",
             "Replication", "Simulator",
         ]),
     program(
         "Simulation/simulate", below: "Tests",
-        on: files + ["DocumentSimulator", "Newsroom", "Simulator", argumentParser]),
+        on: files + newsroom + ["DocumentSimulator", "Simulator", argumentParser]),
 ]
 
 let support: [Target] = [
@@ -277,21 +268,23 @@ let testTargets: [Target] = [
     tests("Client/LanguagesTests", on: ["BylineClient", "Languages"]),
     tests("Core/ReduxTests", on: ["Redux"]),
     tests("Core/VocabularyTests", on: ["BylineClient", "QRCodes", "TestSupport", "Vocabulary"]),
-    tests("Core/ReplicationTests", on: ["Newsroom", "Replication", "TestSupport"]),
-    tests("Core/NewsroomTests", on: ["Newsroom", "Redux", "Replication", "TestSupport", "Wire"]),
-    tests("Daemon/WireTests", on: ["Newsroom", "Replication", "TestSupport", "Wire", crypto]),
+    tests("Core/ReplicationTests", on: newsroom + ["Replication", "TestSupport"]),
+    tests("Core/NewsroomTests", on: newsroom + ["Redux", "Replication", "TestSupport", "Wire"]),
+    tests("Daemon/WireTests", on: newsroom + ["Replication", "TestSupport", "Wire", crypto]),
     tests("Daemon/PairingTests", on: ["BylineClient", "Pairing", "Vocabulary"]),
     tests("Daemon/DiscoveryTests", on: ["Discovery", "TestSupport", logging]),
     tests(
         "Daemon/TransportTests",
-        on: nio + ["Newsroom", "Replication", "TestSupport", "Transport", logging, crypto, tls]),
+        on: nio + newsroom + [
+            "Replication", "TestSupport", "Transport", logging, crypto, system, tls,
+        ]),
     tests(
         "Daemon/StorageTests",
-        on: files + [
-            "Newsroom", "Replication", "Storage", "TestSupport", "Wire", grdb,
+        on: files + newsroom + [
+            "Replication", "Storage", "TestSupport", "Wire", grdb,
         ]),
     tests("Daemon/LocalAPITests", on: files + nio + apiSupport + ["LocalAPI", "Web", logging]),
-    tests("Client/ClientTests", on: files + apiSupport + ["Newsroom", "Replication"]),
+    tests("Client/ClientTests", on: files + apiSupport + newsroom + ["Replication"]),
     tests("Client/CommandTests", on: ["BylineClient", "byline", argumentParser]),
     tests("Tidy/ManualTests", on: apiSupport),
     tests("Web/WebTests", on: ["TestSupport", "Web"], exclude: ["redux"]),
@@ -304,26 +297,26 @@ let testTargets: [Target] = [
         on: documentShell + ["Agents", "EditorActions", "Folders", "TestSupport"]),
     tests(
         "Editing/LanguageServerTests",
-        on: ["Documents", "JSONRPC", "LanguageServer", "Newsroom", "TestSupport"]),
+        on: newsroom + ["Documents", "JSONRPC", "LanguageServer", "TestSupport"]),
     tests("Daemon/LogindTests", on: ["Logind", "TestSupport", logging]),
     tests(
         "Daemon/DoctorTests",
-        on: files + ["BylineClient", "Doctor", "Newsroom", "Transport"]),
+        on: files + newsroom + ["BylineClient", "Doctor", "Transport"]),
     tests(
         "Daemon/BylinedTests",
-        on: files + [
-            "BylineClient", "LocalAPI", "Newsroom", "NewsroomAPI", "Replication", "Simulator",
+        on: files + newsroom + [
+            "BylineClient", "LocalAPI", "NewsroomAPI", "Replication", "Simulator",
             "bylined", argumentParser,
         ], exclude: ["wording.txt"]),
     tests(
         "Releases/ReleaseTests",
-        on: ["Newsroom", "Redux", "Replication", "Storage", "TestSupport", "Wire", grdb, protobuf]),
+        on: newsroom + ["Redux", "Replication", "Storage", "TestSupport", "Wire", grdb, protobuf]),
     tests("Tidy/TidyTests", on: ["TestSupport"]),
     tests(
         "Daemon/DaemonTests",
-        on: documentShell + nio + [
+        on: documentShell + nio + newsroom + [
             "APITestSupport", "Agents", "EditorActions", "Folders", "Hooks", "JSONRPC",
-            "LanguageServer", "LocalAPI", "Newsroom", "NewsroomAPI", "Node", "Notifications",
+            "LanguageServer", "LocalAPI", "NewsroomAPI", "Node", "Notifications",
             "Replication", "Storage", "TestSupport", "Transport", "TypedNames", "Vocabulary",
             "Wire", "bylined", argumentParser, crypto, logging, lifecycle,
         ]),
@@ -336,20 +329,19 @@ let testTargets: [Target] = [
         exclude: ["file-events.txt"]),
     tests(
         "Simulation/SimulatorTests",
-        on: [
-            "Newsroom", "Redux", "Replication", "Simulator", "Storage", "TestSupport", "Wire",
+        on: newsroom + [
+            "Redux", "Replication", "Simulator", "Storage", "TestSupport", "Wire",
             "simulate",
         ], exclude: ["Regressions"]),
 ]
 
 let fuzzer: Target = .executableTarget(
     name: "Fuzzer",
-    dependencies: withExports(
-        nio + [
-            "Agents", "BylineClient", "Discovery", "DocumentIO", "DocumentNames", "Documents",
-            "Hooks", "JSONRPC", "LocalAPI", "Newsroom", "NewsroomAPI", "Node", "Pairing", "Redux",
-            "Replication", "Seats", "Storage", "Transport", "Wire", logging,
-        ]), path: "Tests/Simulation/Fuzzer", swiftSettings: instrumentation,
+    dependencies: nio + newsroom + [
+        "Agents", "BylineClient", "Discovery", "DocumentIO", "DocumentNames", "Documents",
+        "Hooks", "JSONRPC", "LocalAPI", "NewsroomAPI", "Node", "Pairing", "Redux",
+        "Replication", "Seats", "Storage", "Transport", "Wire", logging,
+    ], path: "Tests/Simulation/Fuzzer", swiftSettings: instrumentation,
     linkerSettings: [.unsafeFlags(["-sanitize=fuzzer"])])
 
 let package = Package(

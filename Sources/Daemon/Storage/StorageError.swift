@@ -44,16 +44,6 @@ extension StorageError: CustomStringConvertible {
     /// The affected file, the cause and the next step.
     public var description: String {
         switch self {
-        case .noNewsroom, .holdsNewsroom, .notADirectory, .exposed, .locked, .lockedElsewhere,
-            .file:
-            homeDescription
-        case .keyMissing, .keySize, .otherKey: keyDescription
-        default: databaseDescription
-        }
-    }
-
-    private var homeDescription: String {
-        switch self {
         case .noNewsroom(let home):
             "no newsroom in \(home): run `byline init` or `byline join` first, or choose another "
                 + "home with --home"
@@ -70,57 +60,15 @@ extension StorageError: CustomStringConvertible {
             \(home) is in use on \(machine), and serves one machine at a time: log out there, or \
             choose a home on a local disk with --home, and join with a code from `byline invite`
             """
-        case .file(let error):
-            error.call.map {
-                "cannot \($0.operation.rawValue) \($0.path): \($0.errno); "
-                    + Self.remedy(for: $0.errno)
-            } ?? error.description
-        default: ""
-        }
-    }
-
-    private static func remedy(for code: Errno) -> String {
-        switch code {
-        case .noSpace, .diskQuotaExceeded: "free space on that disk, then try again"
-        case .readOnlyFileSystem, .permissionDenied, .notPermitted, .noSuchFileOrDirectory:
-            "make it writable for this user, or choose another home with --home"
-        case .noLocks, .notSupported, .noFunction:
-            """
-            that file system does not support locks (for example, NFS without its lock service): \
-            choose a home on a local disk with --home
-            """
-        default: "check that disk, or choose another home with --home"
-        }
-    }
-
-    /// Only an admin can invite, and this machine may have been the only one.
-    private static let withoutAdmin =
-        "If no other admin can run `byline invite`, a colleague first becomes one with "
-        + "`byline recover` and the newsroom's recovery code"
-
-    private var keyDescription: String {
-        let recover =
-            "restore it from a backup, or move the whole home aside and run `byline join` "
-            + "with a new code. \(Self.withoutAdmin)"
-        return switch self {
-        case .keyMissing(let path): "the identity key \(path) is missing: \(recover)"
+        case .file(let error): Self.description(of: error)
+        case .keyMissing(let path): "the identity key \(path) is missing: \(Self.recoverKey)"
         case .keySize(let path, let bytes):
-            "the identity key \(path) has \(bytes) bytes instead of 32: \(recover)"
+            "the identity key \(path) has \(bytes) bytes instead of 32: \(Self.recoverKey)"
         case .otherKey(let path, let holds):
             """
             \(path) already holds the key of \(holds), and keys are never replaced: use that \
             identity, or choose another home with --home
             """
-        default: ""
-        }
-    }
-
-    private var databaseDescription: String {
-        let recover =
-            "Nothing was changed, and the identity key is untouched. Move that file (with its -wal "
-            + "and -shm) aside, then restore it from a backup, or run `byline join` with a new "
-            + "code, which lists the locks that are gone. \(Self.withoutAdmin)"
-        return switch self {
         case .otherMember(let path, let holds):
             "\(path) belongs to the member \(holds), not to the identity key beside it: "
                 + "restore a matching database and key"
@@ -128,9 +76,10 @@ extension StorageError: CustomStringConvertible {
             "\(path) belongs to the newsroom \(holds): select that newsroom's home with --home"
         case .empty(let path):
             "\(path) is empty: if `byline init` or `byline join` was interrupted, run it again. "
-                + "Otherwise it is damaged. \(recover)"
-        case .damaged(let path, let reason): "\(path) is damaged: \(reason). \(recover)"
-        case .foreign(let path): "\(path) is not a Byline database. \(recover)"
+                + "Otherwise it is damaged. \(Self.recoverDatabase)"
+        case .damaged(let path, let reason):
+            "\(path) is damaged: \(reason). \(Self.recoverDatabase)"
+        case .foreign(let path): "\(path) is not a Byline database. \(Self.recoverDatabase)"
         case .newer(let path):
             "\(path) was written by a newer Byline. Nothing was changed: install that version "
                 + "again, or choose another home with --home"
@@ -159,11 +108,42 @@ extension StorageError: CustomStringConvertible {
                 + "it: check that disk, or move the file (with its -wal and -shm) aside, and "
                 + "restart bylined, which creates a new one"
         case .journalFull(let path):
-            """
-            no room for the history in \(path): the disk is full, or your disk quota is used up. \
-            New changes are queued, and locks are not affected: free space on that disk
-            """
-        default: ""
+            "no room for the history in \(path): the disk is full, or your disk quota is used up. "
+                + "New changes are queued, and locks are not affected: free space on that disk"
         }
     }
+
+    private static func description(of error: FileError) -> String {
+        guard let call = error.call else { return error.description }
+        return "cannot \(call.operation.rawValue) \(call.path): \(call.errno); "
+            + remedy(for: call.errno)
+    }
+
+    private static func remedy(for code: Errno) -> String {
+        switch code {
+        case .noSpace, .diskQuotaExceeded: "free space on that disk, then try again"
+        case .readOnlyFileSystem, .permissionDenied, .notPermitted, .noSuchFileOrDirectory:
+            "make it writable for this user, or choose another home with --home"
+        case .noLocks, .notSupported, .noFunction:
+            """
+            that file system does not support locks (for example, NFS without its lock service): \
+            choose a home on a local disk with --home
+            """
+        default: "check that disk, or choose another home with --home"
+        }
+    }
+
+    /// Only an admin can invite, and this machine may have been the only one.
+    private static let withoutAdmin =
+        "If no other admin can run `byline invite`, a colleague first becomes one with "
+        + "`byline recover` and the newsroom's recovery code"
+
+    private static let recoverKey =
+        "restore it from a backup, or move the whole home aside and run `byline join` with a new "
+        + "code. \(withoutAdmin)"
+
+    private static let recoverDatabase =
+        "Nothing was changed, and the identity key is untouched. Move that file (with its -wal "
+        + "and -shm) aside, then restore it from a backup, or run `byline join` with a new "
+        + "code, which lists the locks that are gone. \(withoutAdmin)"
 }

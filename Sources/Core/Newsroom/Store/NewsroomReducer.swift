@@ -89,7 +89,7 @@ extension NewsroomState {
         case .moveAnnounced(let isAnnounced): peers.isMoveAnnounced = isAnnounced
         case .sleeping: announceSleep(&out)
         // After a long sleep, `apply` has already noticed the gap in time and called `resume`.
-        case .woke: if locking.claims.log.peers.sleepAnnounced != nil { resume(after: .zero, &out) }
+        case .woke: if peers.sleepAnnounced != nil { resume(after: .zero, &out) }
         case .discovered(let addresses): peers.discovered(addresses, &out)
         case .peersConfigured(let endpoints): peers.configurePeers(endpoints, &out)
         case .written(let write, let records): written(write, records, &out)
@@ -128,12 +128,12 @@ extension NewsroomState {
 
     /// Sends this node's beacon if it is due, and works out which colleagues are present.
     private mutating func updatePresence(_ out: inout Outbox) {
-        if let announced = locking.claims.log.peers.sleepAnnounced,
+        if let announced = peers.sleepAnnounced,
             moment - announced > NewsroomLimits.sleepDelay
         {
             resume(after: .zero, &out)
         }
-        if moment >= locking.claims.log.peers.beaconDue { sendBeacon(&out) }
+        if moment >= peers.beaconDue { sendBeacon(&out) }
         locking.follow(peers.updateStatuses(), &out)
         monitorConnectivity(&out)
     }
@@ -161,7 +161,7 @@ extension NewsroomState {
     /// Updates the guest accounts, the newsroom's key and the voters after changes in membership.
     private mutating func maintainMembership(_ out: inout Outbox) {
         removeStrandedSeats(&out)
-        let needsRotation = locking.claims.log.peers.membership.facts.needsRotation
+        let needsRotation = facts.needsRotation
         membership.rotateKeyIfDue(here: needsRotation ? peers.membersHere : [], &out)
         beginBallotIfDue(&out)
     }

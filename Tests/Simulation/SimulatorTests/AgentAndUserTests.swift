@@ -88,4 +88,23 @@ import Testing
         ada.ask(.release(article, agent: linter))
         #expect(ada.lock(article).map { $0.claim.isReserved && $0.claim.agent == nil } == true)
     }
+
+    @Test func `an agent's answer does not give the user's lock away`() throws {
+        ada.claim(article)
+        cluster.run(.seconds(1))
+        grace.ask(for: article, within: .seconds(60))
+        cluster.run(.seconds(1))
+        let lock = try #require(ada.lock(article)?.claim)
+        let answer = Command.answer(article, to: nil, nil, nil, agent: linter)
+        #expect(ada.ask(answer) == .refused(lock, .exclusive))
+    }
+
+    @Test func `an agent's hand-over is refused if the user opens the article during its save`() {
+        ada.ask(.claim(article, details, offline: false))
+        ada.report(.unsaved, of: article)
+        ada.dispatch(.command(RequestID(9_999), .give(article, grace.member, agent: linter)))
+        openInVim()
+        cluster.run(.seconds(7))
+        #expect(ada.yields == 1 && ada.holds(article))
+    }
 }

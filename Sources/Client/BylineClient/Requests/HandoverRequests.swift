@@ -109,11 +109,15 @@ public struct AnswerRequest: ArticleRequest {
     public var message: String?
     /// The delay, which the answer `later` needs.
     public var seconds: Double?
+    /// See ``ReleaseRequest/agent``.
+    public var agent: String?
 
     /// Creates a request.
     public init(
-        answer: AnswerWord, to: String? = nil, message: String? = nil, seconds: Double? = nil
+        answer: AnswerWord, to: String? = nil, message: String? = nil, seconds: Double? = nil,
+        agent: String? = nil
     ) {
+        self.agent = agent
         self.answer = answer
         self.to = to
         self.message = message

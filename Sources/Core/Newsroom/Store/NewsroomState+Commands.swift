@@ -73,11 +73,11 @@ extension NewsroomState {
         case .wait(let article, let details, let isLasting):
             locking.wait(for: article, attributed(details), isLasting: isLasting, &out)
         case .unwait(let article, let session): locking.unwait(article, in: session, &out)
-        case .give(let article, let recipient, let note, _):
-            locking.give(article, to: recipient, note: note, &out)
+        case .give(let article, let recipient, let note, let agent):
+            locking.give(article, to: recipient, note: note, isByAgent: agent != nil, &out)
         case .ask(let article, let question): locking.ask(article, question, &out)
-        case .answer(let article, let asker, let word, let message):
-            locking.answer(article, to: asker, word, message, &out)
+        case .answer(let article, let asker, let word, let message, let agent):
+            locking.answer(article, to: asker, word, message, isByAgent: agent != nil, &out)
         case .openSession(let id, let agent, let isExclusive):
             locking.openSession(id, agent: agent, isExclusive: isExclusive, &out)
         case .report(let id, let activity): locking.report(activity, of: id, &out)

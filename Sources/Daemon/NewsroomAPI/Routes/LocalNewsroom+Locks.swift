@@ -148,7 +148,8 @@ extension LocalNewsroom {
         let message = try text("message", request.message, NewsroomLimits.messageBytes)
         var asker: MemberID?
         if let name = request.to { asker = try await member(called: name, as: .colleague) }
-        return try await perform(.answer(article, to: asker, word, message))
+        return try await perform(
+            .answer(article, to: asker, word, message, agent: try agent(request.agent)))
     }
 
     private func span(_ seconds: Double) throws(APIError) -> Span {

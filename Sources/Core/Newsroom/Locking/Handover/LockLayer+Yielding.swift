@@ -5,7 +5,7 @@ internal import Replication
 struct Handovers: Hashable, Sendable {
     /// A transfer of this member's lock that waits for a yield to end.
     enum Move: Hashable, Sendable {
-        case gift(RequestID?, to: MemberID, note: Text?)
+        case gift(RequestID?, to: MemberID, note: Text?, isByAgent: Bool)
         case unansweredAsk(WaitEntry)
     }
 
@@ -52,7 +52,7 @@ extension LockLayer {
         else { return false }
         var next = details
         next.yieldedBy = lock.member
-        // The save makes an idle holder appear active, which must not trigger a confirmation.
+        // The second attempt counts as confirmed, so it must not take from another holder.
         if takeoverMode < .confirmed { next.from = lock.member }
         handovers.takeovers.append(
             Handovers.Takeover(
@@ -137,9 +137,11 @@ extension LockLayer {
         handovers.yields[article] = nil
         for move in yield.moves {
             switch move {
-            case .gift(let request, let recipient, let note):
+            case .gift(let request, let recipient, let note, let isByAgent):
                 out.request = request
-                give(article, to: recipient, note: note, hasYielded: true, &out)
+                give(
+                    article, to: recipient, note: note, isByAgent: isByAgent, hasYielded: true, &out
+                )
                 out.request = nil
             case .unansweredAsk(let waitRequest): concludeAsk(waitRequest, &out)
             }

@@ -85,7 +85,7 @@ extension LockLayer {
     /// Answers an ask. If `word` is nil, gives the article to the asker.
     package mutating func answer(
         _ article: ArticleID, to asker: MemberID?, _ word: Answer.AnswerKind?, _ message: Text?,
-        _ out: inout Outbox
+        isByAgent: Bool, _ out: inout Outbox
     ) {
         guard let lock = ownLock(of: article, &out) else { return }
         let open = openAsks(about: article)
@@ -96,7 +96,9 @@ extension LockLayer {
         guard asker != nil || named.count == 1 else {
             return out.answer(.askedByMany(named.map(\.member)))
         }
-        guard let word else { return give(article, to: waitRequest.member, note: message, &out) }
+        guard let word else {
+            return give(article, to: waitRequest.member, note: message, isByAgent: isByAgent, &out)
+        }
         guard waitQueue.hasRoom(forAnswerTo: waitRequest) else {
             return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }

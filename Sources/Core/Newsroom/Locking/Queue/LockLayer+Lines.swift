@@ -130,10 +130,13 @@ extension LockLayer {
     /// Hands an article over with a release that names the recipient. Unsaved changes get a yield
     /// first.
     package mutating func give(
-        _ article: ArticleID, to recipient: MemberID, note: Text?, hasYielded: Bool = false,
-        _ out: inout Outbox
+        _ article: ArticleID, to recipient: MemberID, note: Text?, isByAgent: Bool,
+        hasYielded: Bool = false, _ out: inout Outbox
     ) {
         guard let lock = ownLock(of: article, &out) else { return }
+        guard !isByAgent || !isUsedByUser(lock) else {
+            return out.answer(.refused(lock, .exclusive))
+        }
         guard recipient != member else { return out.answer(.mine(lock)) }
         guard roster.includes(recipient) else { return out.answer(.noMember) }
         guard peers.detector.isReachable(recipient) else { return out.answer(.absent(recipient)) }
@@ -152,7 +155,8 @@ extension LockLayer {
         }
         guard hasYielded || !lock.isUnsaved else {
             return beginYield(
-                of: lock, to: recipient, then: .gift(out.request, to: recipient, note: note), &out)
+                of: lock, to: recipient,
+                then: .gift(out.request, to: recipient, note: note, isByAgent: isByAgent), &out)
         }
         releaseOwnClaim(lock, to: offer, note: note, isAnswered: true, &out)
     }

@@ -8,7 +8,7 @@ extension LockLayer {
         command.agent != nil || command.caller.flatMap { sessionTable.sessions[$0]?.agent } != nil
     }
 
-    /// Returns the refusal of an agent's release or hand-over that would end the user's lock.
+    /// Returns the refusal of an agent's release that would end the user's lock.
     func refusal(toEndUsersLockBy command: Command) -> Reply? {
         guard isByAgent(command) else { return nil }
         func refusal(_ article: ArticleID) -> Reply? {
@@ -16,11 +16,6 @@ extension LockLayer {
         }
         switch command {
         case .release(let article, _, _, _, _): return refusal(article)
-        case .give(let article, _, _, _):
-            guard let mine = heldClaim(of: article), !usersSessions(with: mine).isEmpty else {
-                return refusal(article)
-            }
-            return .refused(mine, .exclusive)
         case .releaseAll(let articles, _, _):
             let blockers = articles.compactMap { article in
                 refusal(article).map { BatchItem(article: article, reply: $0) }
@@ -61,6 +56,11 @@ extension LockLayer {
         mine.metadata.note = nil
         mine.isByHand = handFlag(for: mine)
         mutableClaims.amend(mine, &out)
+    }
+
+    /// Returns whether a lock is the user's, or an agent's that the user has opened.
+    func isUsedByUser(_ mine: Claim) -> Bool {
+        !isAgentClaim(mine) || !usersSessions(with: mine).isEmpty
     }
 
     /// Returns whether only the user's sessions keep an agent's claim.

@@ -48,7 +48,7 @@ public enum Command: Hashable, Sendable, Codable {
     /// Ask the holder of an article for it.
     case ask(ArticleID, AskParameters)
     /// Answer the only asker for an article, or the named one. A nil answer gives the article away.
-    case answer(ArticleID, to: MemberID?, Answer.AnswerKind?, Text?)
+    case answer(ArticleID, to: MemberID?, Answer.AnswerKind?, Text?, agent: Text? = nil)
     /// Merge a fact that this member signed outside the reducer, such as a key rotation.
     case adopt(Fact)
     /// Allow anyone with the invite's private key to join.
@@ -124,7 +124,7 @@ extension Command {
             Requirements(article: article, role: .member, machine: .speaker)
         case .release(let article, _, _, _, _), .unwait(let article, _),
             .give(let article, _, _, _),
-            .answer(let article, _, _, _):
+            .answer(let article, _, _, _, _):
             Requirements(article: article, role: .member, machine: .speaker, isWork: true)
         // Leaving would also remove the other machine that uses this key.
         case .leave: Requirements(role: .member, machine: .single, isWork: true)
@@ -145,7 +145,7 @@ extension Command {
     package var agent: Text? {
         switch self {
         case .release(_, _, _, _, let agent), .releaseAll(_, _, let agent),
-            .give(_, _, _, let agent):
+            .give(_, _, _, let agent), .answer(_, _, _, _, let agent):
             agent
         case .ask(_, let question): question.agent
         case .claimAll(_, let details, _): details.agent

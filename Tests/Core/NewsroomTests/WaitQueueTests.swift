@@ -51,6 +51,22 @@ import Testing
         #expect(vacancy.recipient(by: nil, then: line, at: start) == members[0])
     }
 
+    @Test("When an orphan's release names a winner, the turns wait for the winner's claim")
+    func delayedTurns() {
+        var queue = WaitQueue()
+        queue.setEntry(waitRequest(2, at: 1), of: members[2], for: article)
+        var orphan = Claim(
+            article: article, id: StampID(lamport: LamportStamp(clamping: 5), member: members[0]),
+            term: Term(clamping: 1), supersedes: [], since: WallTime(millisecondsSinceEpoch: 100))
+        queue.trackVacancy(article, isVacant: true, after: orphan, at: start)
+        orphan.loss = Claim.Loss(reason: .away, at: orphan.since, winnerSince: orphan.since)
+        let release = orphan.released(at: orphan.since)
+        for delay in [9, 12] as [Int64] {
+            queue.trackVacancy(article, isVacant: true, after: release, at: start + .seconds(delay))
+            #expect(queue.vacancies[article]?.since == start + .seconds(9))
+        }
+    }
+
     @Test("An ask is announced once, and is overdue after its timeout unless it was answered")
     func questions() {
         var queue = WaitQueue()

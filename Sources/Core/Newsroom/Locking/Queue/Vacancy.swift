@@ -5,6 +5,8 @@ struct Vacancy: Hashable, Sendable {
     /// The deciding claim, which is released or orphaned; nil if none is known.
     let claim: StampID?
     let offer: Offer?
+    /// Whether that claim is a release after a loss, which may arrive before the winner's claim.
+    var namesWinner = false
     var since: Moment
 
     /// Returns the member whose turn it is: first the recipient of a valid offer, then the line.

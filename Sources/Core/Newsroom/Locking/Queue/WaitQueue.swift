@@ -48,10 +48,14 @@ public struct WaitQueue: Hashable, Sendable {
             vacancies[article] = nil
             return
         }
-        if let known = vacancies[article], known.claim == deciding?.id, known.offer == offer {
+        let namesWinner = deciding?.loss?.winnerSince != nil
+        if let known = vacancies[article],
+            (known.claim, known.offer, known.namesWinner) == (deciding?.id, offer, namesWinner)
+        {
             return
         }
-        vacancies[article] = Vacancy(claim: deciding?.id, offer: offer, since: moment)
+        vacancies[article] = Vacancy(
+            claim: deciding?.id, offer: offer, namesWinner: namesWinner, since: moment)
     }
 
     func hasRoom(forWaitRequest article: ArticleID) -> Bool {

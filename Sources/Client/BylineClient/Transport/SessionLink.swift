@@ -3,7 +3,7 @@ internal import Synchronization
 /// Keeps one session open through restarts of the daemon, until the link is dropped.
 package final class SessionLink: Sendable {
     private final class Connections: Sendable {
-        let state = Mutex((count: 0, isOpen: false))
+        let state = Mutex((count: 0, isOpen: false, isOverLimit: false))
     }
 
     package let id: String
@@ -31,8 +31,10 @@ package final class SessionLink: Sendable {
                     switch update {
                     case .item(let event):
                         guard event.name == .session else { break }
-                        state = (state.count + 1, true)
-                    case .interrupted: state.isOpen = false
+                        state = (state.count + 1, true, false)
+                    case .interrupted(.api(_, let error)?):
+                        state = (state.count, false, error.error == .limit)
+                    case .interrupted: state = (state.count, false, false)
                     }
                     // Under the lock, so that nobody sees a connection before its first event.
                     handler(update)
@@ -46,6 +48,9 @@ package final class SessionLink: Sendable {
 
     /// The number of the open connection; nil while there is none.
     package var connection: Int? { connections.state.withLock { $0.isOpen ? $0.count : nil } }
+
+    /// Whether the daemon has refused the session, because too many are open.
+    package var isOverLimit: Bool { connections.state.withLock { $0.isOverLimit } }
 
     /// Waits until the session is open, or the time is over.
     package func waitUntilOpen(for timeout: Duration) async {

@@ -14,8 +14,12 @@ extension HostPlace {
             self = .own
             return
         }
-        let isDirect = route.gateway == nil && !Self.isTunnel(route.interface)
-        self = isDirect ? .onLink : .remote
+        let interface = try? NetworkInterface.scan().first { $0.index == route.interface }
+        if route.gateway != nil || interface.map(NetworkMap.isTunnel) == true {
+            self = .remote
+        } else {
+            self = interface.map(Self.isInternalBridge) == true ? .own : .onLink
+        }
     }
 
     /// The same for a host name. It blocks while the name is resolved. A name server may be behind
@@ -31,8 +35,12 @@ extension HostPlace {
 
     package static func isName(_ host: String) -> Bool { NetworkMap.parse(host) == nil }
 
-    private static func isTunnel(_ index: UInt32) -> Bool {
-        let interfaces = (try? NetworkInterface.scan()) ?? []
-        return interfaces.contains { $0.index == index && NetworkMap.isTunnel($0) }
+    /// Returns whether an interface is a bridge to this machine's containers or virtual machines.
+    /// They stay reachable when its cable is unplugged, so they say nothing about the office.
+    private static func isInternalBridge(_ interface: NetworkInterface) -> Bool {
+        Reach.isBridgeWithoutHardware(interface.name)
+            && !KernelRoute.all().contains {
+                $0.interface == interface.index && $0.prefixLength == 0
+            }
     }
 }

@@ -47,4 +47,18 @@ extension Reach {
     static func isHardware(_ name: String) -> Bool {
         FilePath("/sys/class/net/\(name)/device").exists
     }
+
+    /// Returns whether the interface is a bridge none of whose ports leads to a hardware device,
+    /// directly or through a VLAN or a bond.
+    static func isBridgeWithoutHardware(_ name: String, in interfaces: FilePath = "/sys/class/net")
+        -> Bool
+    {
+        func leadsToHardware(_ directory: FilePath) -> Bool {
+            directory.names.contains {
+                $0 == "device" || $0.hasPrefix("lower_") && leadsToHardware(directory.appending($0))
+            }
+        }
+        let directory = interfaces.appending(name)
+        return directory.appending("bridge").exists && !leadsToHardware(directory)
+    }
 }

@@ -13,6 +13,8 @@ final class SavePermission: Checker {
         var heard: [MemberID: Instant] = [:]
         /// Whether the network may have changed since a peer was last heard.
         var isElsewhere = true
+        /// Whether it has heard a machine on its own network since that network last changed.
+        var hasNeighbour = false
         /// When the gateway of a known network last answered.
         var gatewayAnswered: Instant?
         /// When the conditions for being alone last held.
@@ -35,15 +37,16 @@ final class SavePermission: Checker {
             runs[host.index] = Run(awake: now)
         case .reduced(let host, let action, _):
             guard let process = host.process else { return }
-            recordContacts(action, on: host, process, at: now)
+            recordContacts(action, on: host, process, simulation)
             if host.isHonest { checkPermission(host, process, simulation) }
         default: return
         }
     }
 
     private func recordContacts(
-        _ action: Action, on host: Host, _ process: Process, at now: Instant
+        _ action: Action, on host: Host, _ process: Process, _ simulation: Simulation
     ) {
+        let now = simulation.now
         func hear(_ member: MemberID) {
             let members = process.state.roster.members
             guard member != host.member else { return }
@@ -53,6 +56,10 @@ final class SavePermission: Checker {
             guard members[member]?.host != host.member else { return }
             runs[host.index]?.heard[member] = now
             runs[host.index]?.isElsewhere = false
+            guard runs[host.index]?.hasNeighbour == false else { return }
+            runs[host.index]?.hasNeighbour = simulation.hosts.contains {
+                $0.member == member && simulation.place(of: $0, for: host) != .remote
+            }
         }
         switch action {
         case .datagram(.beacons(let beacons), _), .message(_, .beacons(let beacons)),
@@ -63,6 +70,7 @@ final class SavePermission: Checker {
             if let member = process.state.peers.linkTable.links[link]?.member { hear(member) }
         case .networkChanged, .cardsChanged([]):
             runs[host.index]?.isElsewhere = true
+            runs[host.index]?.hasNeighbour = false
             runs[host.index]?.gatewayAnswered = nil
         case .networkSurveyed(let survey):
             // `AloneEvidence` checks how networks become known.
@@ -128,7 +136,9 @@ final class SavePermission: Checker {
         guard now - (run.networkArrived ?? run.awake) >= Self.listening,
             !peers.contains(where: { $0?.status == .here })
         else { return false }
-        if !run.isElsewhere && peers.allSatisfy({ $0?.goneSince != nil }) { return true }
+        // Behind a tunnel, it would not hear a colleague who returns after the tunnel has failed.
+        let isInOffice = run.hasNeighbour || run.gatewayAnswered != nil
+        if isInOffice, !run.isElsewhere, peers.allSatisfy({ $0?.goneSince != nil }) { return true }
         return run.gatewayAnswered.map { now - $0 <= Self.margin } ?? false
     }
 

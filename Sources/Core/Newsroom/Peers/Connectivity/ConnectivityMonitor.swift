@@ -16,9 +16,9 @@ package struct ConnectivityMonitor: Hashable, Sendable {
     private(set) var lastHeard: Moment?
     /// When the node first synced with each peer since `awakeSince`.
     private(set) var firstSyncs: [MemberID: Moment] = [:]
-    /// When a beacon last arrived that echoed none of this node's beacons. Its sender is running,
-    /// but may be unable to hear this node.
-    private var lastUnprovenBeacon = Moment.distantPast
+    /// The colleagues who were heard on this machine's LAN, or on this machine itself, since the
+    /// last start, wake or network change.
+    private(set) var neighbours: Set<MemberID> = []
     /// When a colleague was first detected while the node was alone.
     private var firstContact: Moment?
 
@@ -57,6 +57,7 @@ package struct ConnectivityMonitor: Hashable, Sendable {
     mutating func changeNetwork(at now: Moment) {
         if interfaces.hasAddress { listeningSince = now }
         networks.reset(at: now)
+        neighbours = []
     }
 
     /// Returns whether it is too early to conclude anything from hearing nobody. The node listens
@@ -79,9 +80,11 @@ package struct ConnectivityMonitor: Hashable, Sendable {
         if firstSyncs[peer] == nil { firstSyncs[peer] = time }
     }
 
-    mutating func recordUnprovenBeacon(at now: Moment) { lastUnprovenBeacon = now }
-
-    func hasUnprovenBeacon(since oldest: Moment) -> Bool { lastUnprovenBeacon >= oldest }
+    /// Records that a member was heard on this machine's LAN, or on this machine. It may turn out
+    /// only later to be one of the user's own machines.
+    mutating func recordNeighbour(_ member: MemberID, isColleague: Bool) {
+        if isColleague { neighbours.insert(member) } else { neighbours.remove(member) }
+    }
 
     /// Returns whether no peer has been heard since `oldest`, or since the network last changed.
     func isSilent(since oldest: Moment) -> Bool {

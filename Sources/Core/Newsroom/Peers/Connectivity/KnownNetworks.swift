@@ -90,6 +90,9 @@ struct KnownNetworks: Hashable, Sendable {
         survey?.gateways.filter { networks.contains($0.network) } ?? []
     }
 
+    /// Whether the last survey on this network found the gateway of a known one.
+    var isOnKnownNetwork: Bool { !knownGateways.isEmpty }
+
     /// Returns nil if the last survey shows that this node is alone in the office. Otherwise it
     /// returns the reason to treat the node as offline.
     ///

@@ -7,7 +7,7 @@ extension PeerLayer {
     /// this machine, because hearing those says nothing about the colleagues.
     var reasonNotAlone: CutOffReason? {
         if isListening { return .listening }
-        if monitor.hasUnprovenBeacon(since: moment - roster.goneAfter) { return .unheard }
+        if detector.hasUnprovenColleague(since: moment - roster.goneAfter) { return .unheard }
         if isMoveAnnounced { return .colleaguesMoved }
         if silentHub != nil { return .hubSilent }
         if haveAllColleaguesLeft { return nil }
@@ -34,10 +34,16 @@ extension PeerLayer {
     /// has stopped, that is, said goodbye or was seen to crash. It has also left if it fell silent
     /// while other peers were still heard.
     ///
+    /// Departures count only where this node would hear a colleague who returns: on a known
+    /// network, or on one where it has met a colleague. Anywhere else it depends on a tunnel, and
+    /// would not notice if that failed.
+    ///
     /// On a network that may be a phone's hotspot, a peer that merely fell silent may be working in
     /// the office by now. There, every machine must be known to have stopped.
     private func haveAllLeft(besides ignored: Set<MemberID>) -> Bool {
-        guard detector.accountsForAll(roster, besides: ignored) else { return false }
+        guard detector.accountsForAll(roster, besides: ignored),
+            !monitor.neighbours.isEmpty || monitor.networks.isOnKnownNetwork
+        else { return false }
         return !monitor.networks.isOnProbation
             || detector.peers.allSatisfy { $1.isDown || roster.isSeat($0) || ignored.contains($0) }
     }

@@ -26,10 +26,12 @@ extension PeerLayer {
     /// message is counted as a sign of life. Otherwise the first message from the user's own laptop
     /// would be taken as contact with a colleague.
     mutating func sight(_ other: MemberID, at host: String, isForwarded: Bool) {
-        guard let place = isForwarded ? .remote : whereabouts.hosts[host],
-            whereabouts.sight(other, at: place, now: moment, lasting: roster.goneAfter)
-        else { return }
-        detector.setCompanions(companions)
+        guard let place = isForwarded ? .remote : whereabouts.hosts[host] else { return }
+        if whereabouts.sight(other, at: place, now: moment, lasting: roster.goneAfter) {
+            detector.setCompanions(companions)
+        }
+        guard place != .remote else { return }
+        monitor.recordNeighbour(other, isColleague: detector.isColleague(other))
     }
 
     /// Returns whether a member is another machine of this user: the two machines have linked each

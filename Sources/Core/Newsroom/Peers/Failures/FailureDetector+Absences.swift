@@ -33,7 +33,7 @@ extension FailureDetector {
             }
             let isSettled = peer.status == .gone && peer.goneSince != nil
             if !isSettled && (peer.isDown || peer.isSuspect || silence > quietAfter) {
-                missing.append((other, peer, heard))
+                missing.append((other, peer, max(heard, peer.unprovenAt)))
             }
         }
         if (isAnyExpected || hasNetworkChanged) && isAllSilent { loseContact(roster, &changes) }
@@ -72,6 +72,7 @@ extension FailureDetector {
         let heard = max(peer.heard ?? listeningSince, listeningSince)
         let quiet = (heard + roster.quietAfter).next
         // This deadline is in the past while there is no witness, as one may appear at any time.
-        return peer.status == .here && quiet > now ? quiet : (heard + roster.goneAfter).next
+        let gone = (max(heard, peer.unprovenAt) + roster.goneAfter).next
+        return peer.status == .here && quiet > now ? quiet : gone
     }
 }

@@ -87,6 +87,10 @@ public struct FailureDetector: Hashable, Sendable {
         return .unproven
     }
 
+    mutating func recordUnprovenBeacon(of other: MemberID, at heard: Moment) {
+        watch.update(other) { $0.unprovenAt = max($0.unprovenAt, heard) }
+    }
+
     /// Logs a beacon from another instance of this key for echoes. Returns its earliest signing
     /// time, if that is known and after `start`.
     mutating func logDuplicateBeacon(_ beacon: Beacon, since start: Moment) -> Moment? {

@@ -16,6 +16,9 @@ public struct Peer: Hashable, Sendable {
     public internal(set) var instance: Instance?
     /// A newer instance that is known only from beacons, which could be replays.
     public internal(set) var unproven: Instance?
+    /// When such a beacon last arrived, other than a goodbye. The member is probably running, but
+    /// cannot hear this node. It only postpones the moment at which the member is declared gone.
+    var unprovenAt = Moment.distantPast
     /// The highest beacon counter received from `instance`; 0 before the first.
     public internal(set) var counter: UInt64 = 0
     /// When the last fresh sign of life arrived.
@@ -72,6 +75,11 @@ extension FailureDetector {
     /// Returns whether hearing a member shows that this node is in touch with the office.
     func isColleague(_ other: MemberID) -> Bool {
         !ownSeats.contains(other) && !companions.contains(other)
+    }
+
+    /// Returns whether a colleague's beacon that proves nothing has arrived since `oldest`.
+    func hasUnprovenColleague(since oldest: Moment) -> Bool {
+        peers.contains { $0.value.unprovenAt >= oldest && isColleague($0.key) }  // order-free: any
     }
 
     /// Returns whether a sync with a member shows that this node is up to date, and whether hearing

@@ -40,9 +40,7 @@ extension PeerLayer {
         case .unproven:
             // The beacon may be a replay, so dial the member: a link can prove it alive.
             node.drop(.unprovenBeacon)
-            if !beacon.isGoodbye, detector.isColleague(beacon.member) {
-                monitor.recordUnprovenBeacon(at: moment)
-            }
+            if !beacon.isGoodbye { detector.recordUnprovenBeacon(of: beacon.member, at: heard) }
             redial(beacon.member, &out)
             return .nothing(isNews: false)
         case .newRun(let signed):

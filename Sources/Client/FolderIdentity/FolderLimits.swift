@@ -1,7 +1,8 @@
 /// The size limits and timeouts for folders, each with its reason.
 package enum FolderLimits {
-    /// The files and directories among which a command looks for the file that was meant.
-    static let searchedEntries = 30_000
+    /// The files and directories that a search of the folders looks at, such as a command's search
+    /// for the file that was meant.
+    package static let searchedEntries = 30_000
     /// How long that search may take. A hint is not worth a wait.
     static let hintSearch = Duration.milliseconds(500)
     /// The maximum number of folders on one machine, which is as many as a member may announce.

@@ -8,16 +8,23 @@ internal import SystemPackage
 /// The board calls `Articles/sport/regatta.md` just `regatta.md`. If Ada types that in another
 /// directory, or `regatta` beside the file, it is an id of its own, whose lock protects no file.
 package struct TypedArticle: Sendable {
+    private static let namelessParts = [".", "..", "…"].map { Array($0.utf8) }
+
     package let argument: String
     /// The id that the argument stands for.
     package let id: String
     /// Whether that is the id of a file in a folder, which does not exist yet.
     package let isInFolder: Bool
+    /// Whether this machine has a folder in which a file could have that name.
+    package let mayNameFile: Bool
     /// The ids of the files whose paths end like the argument.
     package private(set) var similarFiles: Set<String> = []
-    /// Those of them whose paths end in exactly the argument, if that is only an id.
+    /// Those of them whose paths end in exactly the argument.
     package private(set) var missedFiles: Set<String> = []
     private let parts: [[UInt8]]
+
+    /// Whether it was probably copied from a table, which omits a part of a long name.
+    package var isShortened: Bool { argument.contains("…") }
 
     /// Returns the arguments that may have meant another article. That excludes an existing file,
     /// an invalid id, and a path that begins with `/`, `./` or `../`. It returns nothing if a disk
@@ -57,6 +64,7 @@ package struct TypedArticle: Sendable {
         self.argument = argument
         self.id = id
         isInFolder = file != nil
+        mayNameFile = !folders.isEmpty
         parts = Self.parts(of: argument)
         guard !parts.isEmpty, file?.metadata?.isFile != true else { return nil }
     }
@@ -65,7 +73,22 @@ package struct TypedArticle: Sendable {
     /// word separators and an omitted extension.
     package func resembles(_ article: String) -> Bool {
         let others = Self.parts(of: article)
-        return article != id && (others.firstRange(of: parts) != nil || ends(others))
+        return article != id
+            && (others.firstRange(of: parts) != nil || ends(others) || isShortened(from: article))
+    }
+
+    /// Whether another id has the argument's text, with anything in place of each `…`.
+    private func isShortened(from article: String) -> Bool {
+        let pieces = argument.split(separator: "…", omittingEmptySubsequences: false)
+        guard pieces.count > 1, let last = pieces.last, article.hasSuffix(last) else {
+            return false
+        }
+        var rest = article.dropLast(last.count)
+        for piece in pieces.dropLast() where !piece.isEmpty {
+            guard let found = rest.firstRange(of: piece) else { return false }
+            rest = rest[found.upperBound...]
+        }
+        return true
     }
 
     /// Returns the articles with their similar files; nil if the search was cut short, because the
@@ -73,25 +96,15 @@ package struct TypedArticle: Sendable {
     private static func search(_ folders: [Folder], for articles: [Self]) -> [Self]? {
         var articles = articles
         var room = FolderLimits.searchedEntries
-        var unread = folders.map { (folder: $0, directory: "") }
-        while let (folder, directory) = unread.popLast() {
-            let path = folder.absolute(directory)
-            let entries = (try? path.list())?.entries ?? []
-            room -= entries.count
-            if room < 0 || entries.isEmpty && path.isUnreachable { return nil }
-            // A folder inside this one gives its files other ids.
-            let isOtherFolder =
-                !directory.isEmpty && entries.contains { $0.name == Folder.nameFile }
-            for entry in entries where !isOtherFolder && FileName.isDocument(entry.name) {
-                if entry.isDirectory {
-                    unread.append((folder, PathText.join(directory, entry.name)))
+        for folder in folders {
+            let result = folder.hasDocument(within: &room) { directory, name in
+                let spelled = spelling(of: name)
+                for index in articles.indices where articles[index].isTypedName(spelled) {
+                    articles[index].addIfSimilar(PathText.join(directory, name), in: folder)
                 }
-                guard entry.isFile else { continue }
-                let name = spelling(of: entry.name)
-                for index in articles.indices where articles[index].isTypedName(name) {
-                    articles[index].addIfSimilar(PathText.join(directory, entry.name), in: folder)
-                }
+                return false
             }
+            if result == nil { return nil }
         }
         return articles
     }
@@ -100,7 +113,7 @@ package struct TypedArticle: Sendable {
         let article = folder.article(of: file)
         guard article != id, ends(Self.parts(of: folder.name + "/" + file)) else { return }
         similarFiles.insert(article)
-        if !isInFolder, ("/" + file).hasSuffix("/" + id) { missedFiles.insert(article) }
+        if ("/" + file).hasSuffix("/" + argument) { missedFiles.insert(article) }
     }
 
     private func ends(_ path: [[UInt8]]) -> Bool {
@@ -114,9 +127,8 @@ package struct TypedArticle: Sendable {
     }
 
     private static func parts(of path: String) -> [[UInt8]] {
-        let dot = UInt8(ascii: ".")
-        return spelling(of: path).split(separator: UInt8(ascii: "/")).map(Array.init)
-            .filter { $0 != [dot] && $0 != [dot, dot] }
+        spelling(of: path).split(separator: UInt8(ascii: "/")).map(Array.init)
+            .filter { !namelessParts.contains($0) }
     }
 
     private static func spelling(of text: String) -> [UInt8] {

@@ -36,6 +36,8 @@ struct AnswerCommand: AsyncParsableCommand {
     @Option(name: .long, help: "A message for the colleague.")
     var message: String?
 
+    @OptionGroup var agent: AgentOption
+
     @OptionGroup var daemon: DaemonOptions
 
     func validate() throws {
@@ -47,7 +49,7 @@ struct AnswerCommand: AsyncParsableCommand {
     func run() async throws {
         let request = AnswerRequest(
             answer: give ? .give : decline ? .decline : .later, to: member, message: message,
-            seconds: later?.seconds)
-        try await daemon.perform(.answer, argument.id(in: daemon.home), request)
+            seconds: later?.seconds, agent: agent.name)
+        try await daemon.perform(.answer, hints.checkedID(), request)
     }
 }

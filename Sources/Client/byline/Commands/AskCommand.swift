@@ -54,7 +54,7 @@ struct AskCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let article = try argument.id(in: daemon.home)
+        let article = try await hints.checkedID(acquires: true)
         if wait, let message, DurationArgument.duration(message) != nil {
             Output.error(
                 "byline: warning: \"\(message)\" is your message to the holder; for a time limit, "

@@ -56,7 +56,7 @@ struct CheckCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let article = try argument.id(in: daemon.home)
+        let article = try await hints.checkedID()
         let request = CheckRequest(token: token, claim: claim, revision: revision)
         let answer = try await daemon.home.ask {
             try await $0.check(article, request)

@@ -98,8 +98,7 @@ struct ClaimCommand: AsyncParsableCommand {
                 + (wait == nil ? "" : ", and write a duration such as 90s, 30m or 1.5h"))
     }
 
-    private func claimAll(_ words: [String]) async throws {
-        let articles = try words.map(daemon.home.articleID)
+    private func claimAll(_ articles: [String]) async throws {
         if !daemon.json, let remark = UsageHints.remark(aboutClaiming: [argument.article] + more) {
             Output.error("byline: \(remark)")
         }
@@ -138,13 +137,14 @@ struct ClaimCommand: AsyncParsableCommand {
 
     func run() async throws {
         let words = try await withoutDirectories()
-        try await hints.refuseMissedFile()
+        let articles = try await ArticleHints(typed: words, home: daemon.home, use: .claims)
+            .checkedIDs(acquires: true)
         for file in TypedArticle.missingFiles(among: words) {
             Output.keepWhole([file])
             Output.error("byline: note: there is no file \(file) yet")
         }
-        guard more.isEmpty else { return try await claimAll(words) }
-        let article = try argument.id(in: daemon.home)
+        guard more.isEmpty else { return try await claimAll(articles) }
+        let article = articles[0]
         var request = claim.request
         request.above = above
         request.reserve = reserve

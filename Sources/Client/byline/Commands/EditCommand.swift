@@ -116,8 +116,7 @@ struct EditCommand: AsyncParsableCommand {
 
     func run() async throws {
         let inherited = InheritedDescriptors()
-        let article = try home.articleID(of: target.article)
-        try await hints.refuseMissedFile()
+        let article = try await hints.checkedID(acquires: true)
         // Make `byline` calls inside the command use the same daemon.
         if let home = home.home { setenv("BYLINE_HOME", home, 1) }
         let code = try await home.ask { client in

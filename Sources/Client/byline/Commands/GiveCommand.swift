@@ -57,6 +57,6 @@ struct GiveCommand: AsyncParsableCommand {
             return try await AllHeldArticles.perform(.give, request, by: agent, through: daemon)
         }
         let request = GiveRequest(to: member ?? "", note: note, agent: agent.name)
-        try await daemon.perform(.give, daemon.home.articleID(of: article), request)
+        try await daemon.perform(.give, hints.checkedID(), request)
     }
 }

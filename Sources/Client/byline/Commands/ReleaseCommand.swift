@@ -70,17 +70,17 @@ struct ReleaseCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        guard let article else {
+        guard article != nil else {
             return try await AllHeldArticles.perform(
                 .release, ReleaseRequest(note: note, agent: agent.name), by: agent, through: daemon)
         }
         guard more.isEmpty else {
             let request = BatchReleaseRequest(
-                try ([article] + more).map(daemon.home.articleID), note: note, agent: agent.name)
+                try await hints.checkedIDs(), note: note, agent: agent.name)
             return try await daemon.home.ask { try await $0.releaseAll(request) }.print(
                 json: daemon.json)
         }
         let request = ReleaseRequest(revision: revision, note: note, agent: agent.name)
-        try await daemon.perform(.release, daemon.home.articleID(of: article), request)
+        try await daemon.perform(.release, hints.checkedID(), request)
     }
 }

@@ -30,7 +30,7 @@ struct SavedCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let article = try argument.id(in: daemon.home)
+        let article = try await hints.checkedID()
         let request = SavedRequest(revision: revision)
         try await daemon.home.ask { try await $0.saved(article, request) }.print(json: daemon.json)
     }

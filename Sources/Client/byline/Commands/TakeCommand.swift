@@ -63,8 +63,7 @@ struct TakeCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let article = try argument.id(in: daemon.home)
-        try await hints.refuseMissedFile()
+        let article = try await hints.checkedID(acquires: true)
         let answer = try await daemon.home.ask { client in
             let answer = try await taken(article, through: client)
             return try await ArticleWait.settled(

@@ -24,7 +24,7 @@ struct UndoCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let named = try article.map(daemon.home.articleID)
+        let named = try await hints.checkedIDs().first
         let answer = try await daemon.home.ask { client in
             let undoable = try await client.status().undoable ?? []
             guard let article = named ?? undoable.first else {

@@ -36,7 +36,7 @@ struct UnsavedCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let article = try argument.id(in: daemon.home)
+        let article = try await hints.checkedID()
         let request = ChangesRequest(changes: clear ? .unchanged : .unsaved, cannotSave: cannotSave)
         try await daemon.home.ask { try await $0.reportChanges(article, request) }
             .print(json: daemon.json)

@@ -18,6 +18,6 @@ struct UnwaitCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        try await daemon.perform(.unwait, argument.id(in: daemon.home), EmptyRequest())
+        try await daemon.perform(.unwait, hints.checkedID(), EmptyRequest())
     }
 }

@@ -30,7 +30,7 @@ struct ViewCommand: AsyncParsableCommand {
 
     func run() async throws {
         let inherited = InheritedDescriptors()
-        let article = try home.articleID(of: target.article)
+        let article = try await hints.checkedID()
         // Make `byline` calls inside the command use the same daemon.
         if let home = home.home { setenv("BYLINE_HOME", home, 1) }
         let code = try await home.ask { client in

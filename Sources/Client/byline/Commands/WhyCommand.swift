@@ -22,7 +22,7 @@ struct WhyCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let article = try argument.id(in: daemon.home)
+        let article = try await hints.checkedID()
         let explanation = try await daemon.home.ask { try await $0.explain(article) }
         if explanation.lock?.holder.isSelf != true { await hints.print() }
         if daemon.json { return try Output.json(explanation) }

@@ -78,7 +78,7 @@ import Testing
         #expect(tried.count >= 22, "\(tried)")
     }
 
-    @Test(arguments: [("regatta", ".."), ("regatta", "sport"), ("regatta.md", ".")])
+    @Test(arguments: [("regatta", ".."), ("regatta", "sport"), ("Regatta.md", ".")])
     func `a claim that misses the file succeeds, and gives the command for it`(
         typed: String, directory: String
     ) async throws {
@@ -89,14 +89,58 @@ import Testing
         #expect(said.errors.contains("`byline claim \(regatta) --note noon`"), "\(said)")
     }
 
-    @Test(arguments: [
-        "claim regatta.md", "claim weather sport/regatta.md", "take regatta.md",
-        "edit regatta.md -- true",
-    ])
-    func `outside its folder, a file's exact name is refused`(line: String) async throws {
-        let said = try await run(line)
-        #expect(said.status == 64 && said.errors.contains(regatta), "\(said)")
+    @Test(
+        arguments: [
+            "claim regatta.md", "claim weather regatta.md", "take regatta.md", "why regatta.md",
+            "edit regatta.md -- true", "ask regatta.md --wait", "check regatta.md",
+            "take …/regatta.md",
+        ], [".", ".."])
+    func `the end of a file's path is refused, with the right command`(
+        line: String, directory: String
+    ) async throws {
+        let said = try await run(line, in: directory)
+        let right = line.replacing(/\S*regatta.md/, with: regatta)
+        #expect(said.status == 64 && said.errors.contains("byline \(right)\n"), "\(said)")
+        #expect(said.errors.contains(" ./regatta.md") == (directory == "." && !line.contains("…")))
         #expect(try await ada.client.locks().isEmpty)
+    }
+
+    @Test(arguments: [
+        ("…/cup-final", true), ("sport/cu…nal", true), ("…t/cup…l", true), ("…/derby", false),
+    ])
+    func `a shortened name is refused, with the id of the lock that it fits`(
+        typed: String, fits: Bool
+    ) async throws {
+        try await grace.hold("sport/cup-final")
+        await office.advance(by: .seconds(1))
+        let said = try await run("take \(typed)")
+        #expect(said.status == 64, "\(said)")
+        #expect(said.errors.contains("byline take sport/cup-final") == fits, "\(said)")
+    }
+
+    @Test func `a new file with another file's name is claimed by its path, and then released`()
+        async throws
+    {
+        for line in ["claim ./regatta.md", "claim regatta.md", "release regatta.md"] {
+            let said = try await run(line, in: ".")
+            #expect(said.status == 0, "\(said)")
+        }
+        #expect(try await ada.client.locks().isEmpty)
+    }
+
+    @Test func `a story that is named like a colleague's file can be released, but not claimed`()
+        async throws
+    {
+        try await ada.hold("regatta.md")
+        try await grace.hold(regatta)
+        try await grace.hold("sport/derby")
+        await office.advance(by: .seconds(1))
+        for (line, status) in [
+            ("claim regatta.md", 64), ("release regatta.md", 0), ("claim derby", 0),
+        ] {
+            let said = try await run(line)
+            #expect(said.status == status, "\(said)")
+        }
     }
 
     @Test(arguments: [("'*.md'", "."), ("./new.md", "."), ("../new.md", "sport")])
@@ -139,7 +183,7 @@ import Testing
         for line in ["release regatta.md", "give regatta.md Ada"] {
             let said = try await run(line, on: grace)
             #expect(
-                said.status == 3 && said.errors.contains("\(regatta) (which you hold)"), "\(said)")
+                said.status == 64 && said.errors.contains("\(regatta) (which you hold)"), "\(said)")
         }
     }
 
@@ -181,13 +225,13 @@ import Testing
         "check regatta", "check regatta --revision 1", "saved regatta", "unsaved regatta",
         "release regatta", "why regatta",
     ])
-    func `a command about her own article makes one request, and reads no folder`(line: String)
+    func `a command about your own article neither lists the locks nor reads a folder`(line: String)
         async throws
     {
         try await ada.hold("regatta")
         for revision in ["1", "2"] { try await ada.saved("regatta") { $0.revision = revision } }
         let cost = try await cost(of: line)
-        #expect(cost.requests.count == 1 && cost.reads == 0, "\(cost)")
+        #expect(!cost.requests.contains("GET /v1/locks") && cost.reads == 0, "\(cost)")
     }
 
     @Test func `several arguments share one search and one list of locks`() async throws {

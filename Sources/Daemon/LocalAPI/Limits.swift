@@ -31,6 +31,9 @@ enum Limits {
     static let eventsQueued = 1_024
     /// Maximum concurrent event streams. Each event costs one write per stream.
     static let streams = 128
+    /// Maximum connected sessions: one for each open document. With all event streams open too, 64
+    /// connections remain for commands.
+    static let sessions = 320
     /// The interval between a stream's heartbeats. Proxies and clients time out after 30 to 60 s. A
     /// reader whose socket stays full for a whole interval is disconnected.
     static let heartbeat = Duration.seconds(15)

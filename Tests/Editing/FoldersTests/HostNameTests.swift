@@ -33,7 +33,7 @@ import Testing
             input: input.fileHandleForReading)
         children.append(child)
         try await eventually("it is open", within: .generous) {
-            LocalProcess(pid: child.pid)?.hasOpen(file, in: folder) == true
+            LocalProcess(pid: child.pid)?.openFiles.contains(file, in: folder) == true
         }
         return child.pid
     }

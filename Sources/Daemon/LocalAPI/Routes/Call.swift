@@ -26,8 +26,10 @@ public struct Call: Sendable {
     }
 
     /// Responds with a stream of server-sent events.
-    package func stream(_ feed: @Sendable () async throws -> Feed) async throws -> Response {
-        try await api.streams.response(feed)
+    package func stream(
+        _ kind: OpenStreams.Kind = .events, _ feed: @Sendable () async throws -> Feed
+    ) async throws -> Response {
+        try await api.streams.response(kind, feed)
     }
 
     /// Decodes the body as `Value`. An empty body counts as `{}`.

@@ -11,7 +11,7 @@ extension LocalNewsroom {
     var sessionRoutes: [Route] {
         [
             Route(raw: .openSession) { call in
-                try await call.stream { try await open(call.body(of: .openSession)) }
+                try await call.stream(.session) { try await open(call.body(of: .openSession)) }
             },
             Route(.reportActivity) { call, request in try await report(call.session, request) },
             Route(.endSession) { call, _ in try await endSession(call.session) },

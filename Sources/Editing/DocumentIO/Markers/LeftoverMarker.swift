@@ -19,12 +19,12 @@ extension MarkerTable {
         }
         switch marker.program.rules.process {
         case .opensMarker where !marker.isDirty:
-            return !LocalProcess.all.contains { $0.hasOpen(path, in: folder) }
+            return !LocalProcess.all.contains { $0.openFiles.contains(path, in: folder) }
                 && marker.pid.flatMap(LocalProcess.init).map(isOlder) != true
         case .opensDocument(let name):
             return !LocalProcess.all.contains {
                 $0.executable.hasPrefix(name)
-                    && (isOlder($0) || $0.hasOpen(document, in: folder))
+                    && (isOlder($0) || $0.openFiles.contains(document, in: folder))
             }
         case .hasPID: return marker.pid.flatMap(LocalProcess.init).map(isOlder) != true
         default: return false

@@ -27,9 +27,9 @@ extension SeenMarker {
             guard user.renaming(from: host) != nil else { return nil }
             return LocalProcess.all.first {
                 $0.executable.hasPrefix(name) && isOlderThanRenaming($0)
-                    && $0.hasOpen(document, in: folder)
+                    && $0.openFiles.contains(document, in: folder)
             }
-        case .opensMarker: return named?.hasOpen(path, in: folder) == true ? named : nil
+        case .opensMarker: return named?.openFiles.contains(path, in: folder) == true ? named : nil
         case .hasPID(let name):
             // These programs keep no file open, and may have opened this one after their start.
             guard let named, named.executable.contains(name) else { return nil }

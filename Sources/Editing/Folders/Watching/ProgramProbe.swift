@@ -23,9 +23,12 @@ final class ProgramProbe {
     private var storedBase: String?
 
     /// Nil unless a running program of this user on this machine has made the marker.
-    init?(_ seen: SeenMarker, at markerPath: String, id: Int, in folder: Folder, user: LocalUser) {
+    init?(
+        _ seen: SeenMarker, at markerPath: String, id: Int, in folder: Folder,
+        _ context: WatchContext
+    ) {
         guard let marker = seen.marker, let document = seen.document, marker.author != .planted,
-            let process = Self.process(of: seen, at: markerPath, in: folder, user: user)
+            let process = Self.process(of: seen, at: markerPath, in: folder, context)
         else { return nil }
         self.id = id
         program = marker.program
@@ -33,9 +36,10 @@ final class ProgramProbe {
         self.process = process
         originalPath = document
         readsMarker = marker.wasRead
-        bypassesWatch = process.misspells(PathText.split(document).directory, in: folder)
+        let open = context.processes.openFiles(of: process)
+        bypassesWatch = open.misspells(PathText.split(document).directory, in: folder)
         if program.rules.opensDocument {
-            openFile = process.openFile(movedFrom: folder.absolute(document).string)
+            openFile = open.file(movedFrom: folder.absolute(document).string)
         }
     }
 
@@ -65,7 +69,8 @@ final class ProgramProbe {
                 of: folder.article(of: originalPath), in: process.key)?.revision
         wasSaving =
             program.rules.saves == .renewedMarker
-            && process.hasTemporaryFile(in: folder.absolute(originalPath).directory)
+            && watched.context.processes.openFiles(of: process)
+                .hasTemporaryFile(in: folder.absolute(originalPath).directory)
     }
 
     /// - Parameter path: where the document is now.
@@ -93,16 +98,17 @@ final class ProgramProbe {
         if let tree = watched.tree {
             status.wasMarkerDeleted = tree.deletedMarkers.contains(markerPath)
         }
+        lazy var open = watched.context.processes.openFiles(of: process)
         if program.rules.opensDocument {
-            status.hasFileOpen = process.hasOpen(
+            status.hasFileOpen = open.contains(
                 path, in: folder, forWriting: !readsMarker, known: &openFile)
         } else if program.rules.process == .opensMarker,
             !readsMarker || seen?.marker?.pid != process.pid
         {
-            status.hasFileOpen = process.hasOpen(markerPath, in: folder)
+            status.hasFileOpen = open.contains(markerPath, in: folder)
         }
         if program.rules.saves == .documentTime {
-            status.isWriting = process.hasOpen(path, in: folder, forWriting: true)
+            status.isWriting = open.contains(path, in: folder, forWriting: true)
             status.backup = watched.listings.metadata(of: folder.absolute(path + "~"))
         }
         guard path != originalPath else { return status }
@@ -123,27 +129,31 @@ final class ProgramProbe {
     }
 
     private static func process(
-        of seen: SeenMarker, at markerPath: String, in folder: Folder, user: LocalUser
+        of seen: SeenMarker, at markerPath: String, in folder: Folder, _ context: WatchContext
     ) -> LocalProcess? {
         guard let marker = seen.marker, let document = seen.document else { return nil }
+        let (user, table) = (context.user, context.processes)
         if marker.author == .editor, let host = marker.host, !user.isOn(host: host) {
             return seen.processUnderFormerName(in: folder, user: user)
         }
         guard marker.wasRead else {
-            return process(marker.program, editing: document, markerPath, in: folder)
+            return process(marker.program, editing: document, markerPath, in: folder, table)
         }
         switch marker.program.rules.process {
         case .opensDocument(let name):
             guard marker.author != .editor || marker.login == user.login ?? marker.login else {
                 return nil
             }
-            return LocalProcess.all.first {
-                $0.executable.hasPrefix(name)
-                    && ($0.hasOpen(document, in: folder) || $0.openFile(movedFrom: document) != nil)
+            return table.all.first {
+                guard $0.executable.hasPrefix(name) else { return false }
+                let open = table.openFiles(of: $0)
+                return open.contains(document, in: folder) || open.file(movedFrom: document) != nil
             }
         case .opensMarker:
             let candidates = marker.pid.map { [LocalProcess(pid: $0)].compactMap(\.self) }
-            return (candidates ?? LocalProcess.all).first { $0.hasOpen(markerPath, in: folder) }
+            return (candidates ?? table.all).first {
+                table.openFiles(of: $0).contains(markerPath, in: folder)
+            }
         case .hasPID(let name):
             // After a restart of the machine, another program may have that pid. The margin is for
             // the clock of a file server.
@@ -157,14 +167,16 @@ final class ProgramProbe {
 
     /// The process behind a marker that was not read, and may therefore be a colleague's.
     private static func process(
-        _ program: EditorProgram, editing document: String, _ markerPath: String, in folder: Folder
+        _ program: EditorProgram, editing document: String, _ markerPath: String, in folder: Folder,
+        _ table: ProcessTable
     ) -> LocalProcess? {
-        LocalProcess.all.first { process in
+        table.all.first { process in
             switch program.rules.process {
             case .opensDocument(let name):
                 process.executable.hasPrefix(name)
-                    && process.hasOpen(document, in: folder, forWriting: true)
-            case .opensMarker: process.hasOpen(markerPath, in: folder, forWriting: true)
+                    && table.openFiles(of: process).contains(document, in: folder, forWriting: true)
+            case .opensMarker:
+                table.openFiles(of: process).contains(markerPath, in: folder, forWriting: true)
             case .hasPID(let name):
                 process.executable.contains(name)
                     && process.wasStarted(with: document, in: folder)

@@ -14,7 +14,7 @@ extension WatchedFolder {
         var report = FolderReport(name: folder.name, path: folder.root.string, mode: entry.mode)
         guard let tree else { return report }
         report.fileCount = tree.fileCount
-        report.state = tree.hasUnreadParts || isReadOnly ? .partial : .watched
+        report.state = tree.hasUnreadParts || isReadOnly || isOverSessionLimit ? .partial : .watched
         report.limitation = limitation?.sentence(about: folder.name)
         if let limitation {
             let words = context.newsroom.wording(about: folder.name)
@@ -119,6 +119,11 @@ extension WatchedFolder {
     /// It is false on the always-on member, which has no editor.
     private var isReadOnly: Bool { !context.isUnattended && !folder.root.permits(.write) }
 
+    /// Whether the daemon has no session left for one of the open files.
+    private var isOverSessionLimit: Bool {
+        files.values.contains { $0.runner.link?.isOverLimit == true }
+    }
+
     /// The problems of an available folder, one sentence each.
     var warnings: [String] {
         guard let tree else { return [] }
@@ -127,6 +132,11 @@ extension WatchedFolder {
             all.append(
                 "\(folder.root) is read-only, so editor programs leave no markers and nothing is "
                     + "claimed there; make it writable, or use `byline claim FILE`")
+        }
+        if isOverSessionLimit {
+            all.append(
+                "some open documents in \(folder.root) have no lock, because too many documents "
+                    + "are open on this machine; close those that you do not need")
         }
         if let overflow = tree.lastOverflow, overflow.duration(to: .now) < .seconds(60) {
             all.append(

@@ -32,7 +32,7 @@ import Testing
     @Test func `a session that cannot be opened is an error, and uses no stream slot`() async throws
     {
         var pace = StreamLimits()
-        pace.streams = 1
+        pace.sessions = 1
         let (ada, _) = try await TestOffice.pair()
         try await ada.serve(pace: pace) { server async throws in
             for _ in 0..<3 {
@@ -42,6 +42,21 @@ import Testing
             }
             var stream = try await server.client.session().makeAsyncIterator()
             #expect(try await stream.next()?.name == .session)
+        }
+    }
+
+    @Test func `sessions have their own limit, and a link knows when it has met it`() async throws {
+        var pace = StreamLimits()
+        (pace.sessions, pace.streams) = (2, 1)
+        let (ada, _) = try await TestOffice.pair()
+        try await ada.serve(pace: pace) { server async throws in
+            let links = (0..<2).map { _ in SessionLink(client: server.client) }
+            for link in links { await link.waitUntilOpen(for: .generous) }
+            let refused = SessionLink(client: server.client)
+            while !refused.isOverLimit { try await Task.sleep(for: .milliseconds(5)) }
+            var events = try await server.client.events().makeAsyncIterator()
+            #expect(try await events.next()?.name == .snapshot)
+            #expect(links.allSatisfy { $0.connection != nil && !$0.isOverLimit })
         }
     }
 

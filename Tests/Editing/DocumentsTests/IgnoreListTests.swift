@@ -63,12 +63,12 @@ import Testing
             ("a.md", .carried), ("x/a.part", .leftOut), ("x/Thumbs.db", .leftOut),
             ("sport/notes/a.md", .leftOut), ("x/sport/notes/a.md", .carried),
             ("x/private/a.md", .leftOut), ("old.md", .carried), ("Icons.md", .unknown),
-            ("#a#", .leftOut),
+            ("#a#", .leftOut), ("drafts/a.md", .carried),
         ] as [(String, SyncVerdict)])
     func `a list of Nextcloud has its own syntax`(path: String, verdict: SyncVerdict) {
         let lines = [
             "# a.md", "*", "*.part", "]Thumbs.db", "sport/notes", "private/", "#!version < 2.5.0",
-            "old.md", #"]Icon\r*"#, ##"\#*#"##,
+            "old.md", #"]Icon\r*"#, ##"\#*#"##, "/drafts", "]/drafts/a.md",
         ]
         let list = IgnoreList(nextcloudLists: [Array(lines.joined(separator: "\n").utf8)])
         #expect(list.verdict(on: path) == verdict)

@@ -81,13 +81,23 @@ import Testing
         arguments: [
             ("echo 'notes/' > .gitignore", ["notes/c.md"]),
             ("echo '*.md' > .gitignore", ["notes/c.md", "d.md"]),
-            ("echo '*' > .gitignore; git rm -qr --cached .", []),
+            ("rm -rf .git; git init -q; echo d.md > .gitignore", ["d.md"]),
         ] as [(String, [String])])
-    func `an untracked file that git ignores is private, if git carries the folder`(
+    func `an untracked file that git ignores is private`(
         script: String, ignored: [String]
     ) throws {
         try scratch.sh("mkdir notes; touch notes/c.md d.md; " + script)
         #expect(files(.leftOut, among: "a.md", "notes/c.md", "d.md") == ignored)
+    }
+
+    @Test(.timed, arguments: [false, true])
+    func `a repository above the folder counts once it tracks one of its files`(tracks: Bool) throws
+    {
+        try scratch.sh("echo '*' > .gitignore; mkdir desk; touch desk/c.md desk/d.md")
+        if tracks { try scratch.sh("git add -f desk/c.md") }
+        let folder = Folder(root: scratch.root.appending("desk"), name: "Articles")
+        let verdict = FolderFile(folder: folder, relativePath: "d.md").syncVerdict
+        #expect(verdict == (tracks ? .leftOut : .carried))
     }
 
     @Test(.timed) func `a file is unknown if git fails`() throws {
@@ -127,6 +137,7 @@ import Testing
 
     @Test(.timed) func `a fresh clone has only harmless settings`() throws {
         try scratch.sh("git clone -q . clone; git -C clone checkout -q other")
+        try scratch.sh("git -C clone config branch.other.vscode-merge-base origin/main")
         #expect(Git(directory: scratch.root.appending("clone")).hasOnlyHarmlessSettings)
     }
 }

@@ -27,12 +27,25 @@ import Testing
     @Test(
         arguments: [
             ("#include more", ["note.md", "sport/note.md"]), ("/Articles/note.md", ["note.md"]),
-            ("/note.md", []), ("Articles", []),
+            ("/note.md", []), ("Articles", []), ("Articles/", []),
+            ("note.md\n!/Articles/\n*", ["note.md", "sport/note.md"]),
         ] as [(String, [String])])
     func `patterns begin at Syncthing's root, and do not count if they cover the folder`(
         rules: String, leftOut: [String]
     ) throws {
         #expect(try files(by: rules) == leftOut)
+    }
+
+    @Test func `a list above the folder counts if it takes one document`() throws {
+        let rules = "!/Articles/sport/note.md\n*"
+        #expect(try files(by: rules, after: "touch Articles/a.md").isEmpty)
+        let leftOut = try files(by: rules, after: "touch Articles/sport/note.md")
+        #expect(leftOut == Self.files.filter { $0 != "sport/note.md" })
+    }
+
+    @Test func `a list in the folder itself always counts`() throws {
+        let script = "rmdir .stfolder; cd Articles; mkdir .stfolder; echo '*' > .stignore"
+        #expect(try files(by: "", after: script) == Self.files)
     }
 
     @Test func `an include that is a named pipe makes the remaining files unknown`() throws {

@@ -64,8 +64,8 @@ package struct SyncRules {
         return all
     }
 
-    /// Returns nil for a tool that does not sync the folder at all. The folder then travels in
-    /// another way, so that tool's rules say nothing about it.
+    /// Returns nil for a tool whose root lies above the folder, and which takes none of its
+    /// documents. The folder then travels in another way, so that tool's rules do not apply.
     private func judge(_ kind: SyncTool.Kind, at directory: FilePath, isRoot: Bool)
         -> ((FilePath) -> SyncVerdict)?
     {
@@ -85,17 +85,31 @@ package struct SyncRules {
         let verdict = { (path: FilePath) in
             path.relative(to: directory).map(list.verdict) ?? .carried
         }
-        return verdict(folder.root) == .leftOut ? nil : verdict
+        return isAboveFolder(directory) && !takesDocument(verdict) ? nil : verdict
+    }
+
+    private func isAboveFolder(_ directory: FilePath) -> Bool {
+        directory != folder.root && folder.root.starts(with: directory)
+    }
+
+    private func takesDocument(_ verdict: (FilePath) -> SyncVerdict) -> Bool {
+        let isTaken = { (path: String) in verdict(folder.absolute(path)) != .leftOut }
+        // An ordinary list takes any new document, and so needs no search.
+        if isTaken("sample.md") { return true }
+        var room = FolderLimits.searchedEntries
+        return folder.hasDocument(within: &room) { isTaken(PathText.join($0, $1)) } == true
     }
 
     private func gitJudge(at repository: FilePath) -> ((FilePath) -> SyncVerdict)? {
-        let top = repository.relative(to: folder.root) == nil ? folder.root : repository
-        let git = Git(directory: top)
-        guard let tracked = git.run(["ls-files", "--", ".", ":!\(Folder.nameFile)"]) else {
-            return { _ in .unknown }
+        let isAbove = isAboveFolder(repository)
+        let git = Git(directory: isAbove ? folder.root : repository)
+        if isAbove {
+            guard let tracked = git.run(["ls-files", "--", ".", ":!\(Folder.nameFile)"]) else {
+                return { _ in .unknown }
+            }
+            // For example, a repository of dotfiles ignores everything else in the home directory.
+            guard !tracked.isEmpty else { return nil }
         }
-        // For example, a repository of dotfiles ignores everything else in the home directory.
-        guard !tracked.isEmpty else { return nil }
         guard isListing else {
             return { git.ignores($0).map { $0 ? .leftOut : .carried } ?? .unknown }
         }

@@ -35,7 +35,8 @@ struct Git {
             #/
             core\.(repositoryformatversion|filemode|bare|logallrefupdates|ignorecase|symlinks)
             | core\.(precomposeunicode|autocrlf|eol) | extensions\.(objectformat|refstorage)
-            | remote\..+\.(url|pushurl|fetch|tagopt) | branch\..+\.(remote|merge|rebase)
+            | remote\..+\.(url|pushurl|fetch|tagopt)
+            | branch\..+\.(remote|merge|rebase|vscode-merge-base)
             | submodule\.(active|.+\.active|.+\.url) | lfs\.repositoryformatversion
             | user\.(name|email) | pull\.(rebase|ff) | push\.default
             /#

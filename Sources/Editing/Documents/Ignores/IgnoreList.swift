@@ -144,6 +144,8 @@ extension IgnoreList {
                 let isSkipped = exchange(&isForOtherVersion, with: line.hasPrefix("#!version"))
                 let text = line.between("]", "") ?? line
                 guard !isSkipped, !line.hasPrefix("#"), !text.isEmpty, text != "*" else { continue }
+                // The client compares paths that have no leading slash, so this matches nothing.
+                guard !text.hasPrefix("/") else { continue }
                 length += text.utf8.count
                 rules.append(Rule(pattern: isDamaged ? .unknown : Self.nextcloudPattern(text)))
             }

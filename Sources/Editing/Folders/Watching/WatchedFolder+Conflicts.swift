@@ -7,9 +7,21 @@ internal import SystemPackage
 
 /// Keeps the stored conflicts in line with the folder's files.
 extension WatchedFolder {
+    /// Gives a moved file the versions of its old name, unless that name was private and the new
+    /// one is not. Restoring a version beside it would otherwise send that version to everybody.
+    func copyVersions(from old: String, to new: String) {
+        let article = folder.article(of: old)
+        guard !context.versions.versions(of: article).isEmpty else { return }
+        if mode == .copy {
+            var rules = SyncRules(of: folder, isListing: false)
+            if rules.verdict(on: old) != .carried, rules.verdict(on: new) == .carried { return }
+        }
+        context.versions.copyVersions(from: article, to: folder.article(of: new))
+    }
+
     /// Copies a moved file's versions to its new article, and moves its conflict there.
     func moveVersionsAndConflict(from old: String, to new: String) {
-        context.versions.copyVersions(from: folder.article(of: old), to: folder.article(of: new))
+        copyVersions(from: old, to: new)
         // Move the conflict only if the file has really left its old path, because programs move a
         // document aside while they save it.
         guard folder.absolute(old).isMissing, !folder.absolute(new).isMissing else {

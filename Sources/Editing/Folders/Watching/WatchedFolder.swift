@@ -210,6 +210,7 @@ final class WatchedFolder {
             reporters[path] = nil
             lastSearch[path] = nil
         }
+        var rules = SyncRules(of: folder, isListing: false)
         for (path, seen) in table.markers where !known.contains(path) {
             if mayBeReused(seen, opened: opened) { lastOpening[path] = context.now }
             let isNew = seen.isNew(at: context.now) || lastOpening[path] != nil
@@ -221,15 +222,13 @@ final class WatchedFolder {
             lastSearch[path] = context.now
             probeCount = probeCount + 1
             guard let document = seen.document,
-                let probe = ProgramProbe(
-                    seen, at: path, id: probeCount, in: folder, user: context.user)
+                let probe = ProgramProbe(seen, at: path, id: probeCount, in: folder, context)
             else { continue }
             guard !context.services.notes.isRegistered(probe.process) else {
                 reporters[path] = probe.process
                 continue
             }
-            let file = FolderFile(folder: folder, relativePath: document)
-            if mode == .copy, file.syncVerdict == .leftOut {
+            if mode == .copy, rules.verdict(on: document) == .leftOut {
                 ignoredMarkers.insert(path)
                 continue
             }
@@ -242,7 +241,7 @@ final class WatchedFolder {
     private func findProgramsWithLostMarkers(in tree: FolderTree) {
         let known = Set(probes.map(\.markerPath))
         for process in LocalProcess.all where !context.services.notes.isRegistered(process) {
-            for path in process.openMarkers(in: folder) where !known.contains(path) {
+            for path in process.openFiles.markers(in: folder) where !known.contains(path) {
                 probeCount += 1
                 guard
                     let probe = ProgramProbe(
@@ -336,7 +335,7 @@ final class WatchedFolder {
     func perform(_ transfer: Transfer, from old: WatchedFile) {
         let new = watch(transfer.name.path, isNew: transfer.leftBehind != nil)
         let ids = transfer.programs.map(\.id)
-        context.versions.copyVersions(from: old.document.article, to: new.document.article)
+        copyVersions(from: old.path, to: new.path)
         new.probes += old.probes.filter { ids.contains($0.id) }
         old.probes.removeAll { ids.contains($0.id) }
         new.runner.observe(.received(transfer))

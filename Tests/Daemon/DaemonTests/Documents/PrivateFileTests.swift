@@ -92,6 +92,25 @@ import Testing
         #expect(path.hasPrefix(desk.root + "/") == isBeside)
     }
 
+    @Test(arguments: [
+        ("drafts/a.md", "b.md", false), ("drafts/a.md", "drafts/b.md", true),
+        ("a.md", "b.md", true),
+        ("a.md", "drafts/b.md", true),
+    ])
+    func `versions follow a move, unless it makes a private file public`(
+        old: String, new: String, follows: Bool
+    ) async throws {
+        try desk.sh("mkdir drafts; echo One. > \(old)")
+        let version = try #require(await edit(old).last)
+        try desk.sh("echo /drafts >> .stignore")
+        await office.watch(desk, for: .seconds(1))
+        try desk.sh("mv \(old) \(new)")
+        await office.watch(desk)
+        let store = VersionStore(in: office.ada.home.directory)
+        #expect(store.has(version.revision, of: "Articles/" + new) == follows)
+        #expect(store.has(version.revision, of: "Articles/" + old))
+    }
+
     @Test func `her home directory is refused as a folder`() async throws {
         try await office.ada.byline("folder add ~ --copy", exits: 1, saying: "your private files")
     }

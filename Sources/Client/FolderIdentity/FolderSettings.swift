@@ -48,6 +48,13 @@ public struct FolderSettings: Codable, Hashable, Sendable {
         /// Whether its documents can be read at any time, unlike those on SMB.
         public var isSafeToRead: Bool { Mount(covering: root).isSafeToRead }
 
+        /// The warning about a mode that does not exist, such as a misspelled one.
+        package func modeProblem(in home: HomeLocation) -> String? {
+            guard mode != .share, mode != .copy else { return nil }
+            return "\(home.folderSettings) gives \(path) the unknown mode "
+                + "\"\(mode.rawValue.prefix(64))\"; change it to \"share\" or \"copy\""
+        }
+
         package var quietTime: Duration { .seconds(min(max(quietSeconds ?? 120, 0), 86_400)) }
     }
 

@@ -98,6 +98,9 @@ class LineBreakTests(MergeTestCase):
             self.assert_merges(base, ("800", "850"), ("erst", "sehr"))
         self.assert_merges(edited(TABLE, ("Bezirk", '"Name des\nBezirks"')), FIRST, LAST)
 
+    def test_a_new_blank_line_merges_with_a_changed_cell_below_it(self):
+        self.assert_merges(TABLE, ("\r\nOst", "\r\n\r\nOst"), LAST)
+
     def test_a_new_break_is_not_taken_for_the_end_of_a_row(self):
         self.assert_merges(TABLE, FIRST, ("offen", '"noch\noffen"'))
 

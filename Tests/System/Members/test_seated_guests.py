@@ -61,7 +61,7 @@ def test_guests_hold_articles_like_editors_across_restarts_until_they_are_remove
     ada.output("seats", "remove", "Mia", "--yes")
     eventually("Mia and her lock are gone", lambda: "Mia" not in grace.presence() and not grace.lock("lead"))
     assert again.claim("lead").status == 401
-    ada.output("seats", "disable")
+    assert "byline seats link" in ada.output("seats", "disable")
     eventually("Noor is gone", lambda: not other.is_running and grace.presence().get("Noor") == "gone")
     ada.output("seats", "enable")
     assert noor.claim("lead").status == 200

@@ -165,8 +165,13 @@ struct SeatsCommand: ParsableCommand {
 
         func run() async throws {
             let list = try await daemon.changeSeats(.disableSeats, NoBody())
-            try daemon.json
-                ? Output.json(list) : Output.lines(["Guests can no longer reach this machine."])
+            guard !daemon.json else { return try Output.json(list) }
+            try Output.lines([
+                "Guests can no longer reach this machine.",
+                "They stay signed in, so a lost phone works again when you enable the gateway.",
+                "To sign a guest out, run `byline seats link NAME`. That works only while the "
+                    + "gateway runs.",
+            ])
         }
     }
 

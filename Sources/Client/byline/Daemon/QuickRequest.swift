@@ -18,11 +18,6 @@ enum QuickRequest {
     ) -> Answer? {
         guard let descriptor = connection(to: home) else { return nil }
         defer { close(descriptor) }
-        var limit = timeval(tv_sec: 0, tv_usec: CommandLimits.quickRequestMicroseconds)
-        for option in [SO_RCVTIMEO, SO_SNDTIMEO] {
-            setsockopt(
-                descriptor, SOL_SOCKET, option, &limit, socklen_t(MemoryLayout<timeval>.size))
-        }
         let target = operation.target(query: query)
         let request = Array(
             "GET \(target) HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".utf8)
@@ -41,6 +36,12 @@ enum QuickRequest {
         let type = Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue)
         let descriptor = socket(AF_UNIX, type, 0)
         guard descriptor >= 0 else { return nil }
+        // Connecting waits too, once a frozen daemon's backlog is full.
+        var limit = timeval(tv_sec: 0, tv_usec: CommandLimits.quickRequestMicroseconds)
+        for option in [SO_RCVTIMEO, SO_SNDTIMEO] {
+            setsockopt(
+                descriptor, SOL_SOCKET, option, &limit, socklen_t(MemoryLayout<timeval>.size))
+        }
         if address.with({ connect(descriptor, $0, $1) }) == 0 { return descriptor }
         close(descriptor)
         return nil

@@ -24,7 +24,8 @@ struct FolderSurvey {
             let entries = try FolderSettings.load(from: home).folders
             return FolderSurvey(
                 count: entries.count, foreignPython: OfficePython.foreign,
-                problems: entries.map(\.root).compactMap(problem))
+                problems: entries.map(\.root).compactMap(problem)
+                    + entries.compactMap { $0.modeProblem(in: home) })
         } catch {
             return FolderSurvey(problems: [error.description])
         }

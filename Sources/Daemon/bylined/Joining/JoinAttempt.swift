@@ -1,4 +1,6 @@
 internal import BylineClient
+internal import Discovery
+internal import Doctor
 internal import Logging
 internal import NIOCore
 internal import NIOPosix
@@ -72,6 +74,8 @@ struct JoinAttempt {
         let discoveryService = DiscoveryService(
             node: node, newsroom: code.newsroom, member: identity.member, port: boot.port,
             options: options, logger: logger)
+        // It is no child task, so that the join does not wait for the end of a query.
+        let search = Task { [options] in try await Self.dialNeighbours(of: node, options) }
         let progress = await withTaskGroup(of: JoinProgress?.self) { group in
             group.addTask {
                 try? await discoveryService.run()
@@ -97,6 +101,7 @@ struct JoinAttempt {
             for await progress in group { if let progress { return progress } }
             return .searching
         }
+        search.cancel()
         await node.stop()
         try await linkLoops.shutdownGracefully()
         if progress == .searching, let missing = JoinMessages.missing(await node.interfacesMissing)
@@ -104,6 +109,26 @@ struct JoinAttempt {
             throw Obstacle(missing)
         }
         return progress
+    }
+
+    /// Dials the daemons that answer a fresh query, for as long as the join is slow. Avahi finds
+    /// nobody once the other devices of a large network have filled its cache.
+    ///
+    /// An answer names no newsroom. The node ignores the refusals of other newsrooms.
+    private static func dialNeighbours(of node: NodeActor, _ options: NetworkOptions) async throws {
+        var settings = NetworkSettings()
+        settings.interfaces = options.interfaces
+        while options.discovery != .off {
+            try await Task.sleep(for: DaemonLimits.progressDelay)
+            let answers = await onThread { [settings] in
+                FreshQuery.sightings(on: settings.queriedInterfaces).answers
+            }
+            try Task.checkCancellation()
+            let endpoints = answers.compactMap { answer in
+                answer.port.map { Endpoint(host: answer.host, port: $0) }
+            }
+            await node.dispatch(.discovered(endpoints.map { DiscoveredAddress($0, of: nil) }))
+        }
     }
 
     /// Prints progress messages once the join takes longer than people expect.

@@ -336,6 +336,9 @@ public final class FolderWatcher {
             ?? FolderReport(name: entry.name ?? "", path: entry.path, mode: entry.mode)
         report.openOutside = folder?.openOutside ?? []
         report.warnings = outages[entry.path].map { [$0.description] } ?? folder?.warnings ?? []
+        if !innerEntries.contains(entry), let problem = entry.modeProblem(in: home) {
+            report.warnings.insert(problem, at: 0)
+        }
         for root in folder?.tree?.innerFolders.prefix(FolderLimits.warnings) ?? []
         where !entries.contains(where: { $0.path == root }) {
             report.state = .partial

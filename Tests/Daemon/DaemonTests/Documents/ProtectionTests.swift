@@ -1,10 +1,12 @@
 import BylineClient
 import DocumentNames
+import SystemPackage
 import TestSupport
 import Testing
 
 @testable import DocumentIO
 @testable import EditorActions
+@testable import Folders
 @testable import NewsroomAPI
 
 @Suite(.long) struct ProtectionTests {
@@ -35,6 +37,16 @@ import Testing
         }
         #expect(states == [.unprotected, .protected])
         #expect(ProtectionEvidence(isConnectedOrAlone: false).verdict.state == .checking)
+    }
+
+    @Test func `an unknown mode is named, and the folder is still watched`() async throws {
+        let desk = try await TestDesk(office.ada, .copy)
+        try desk.sh("sed -i 's/\"copy\"/\"Copy\"/' '\(office.ada.home.folderSettings)'")
+        await office.watch(desk)
+        let said = try await office.ada.command("status")
+        let words = ["folders.json", "\"Copy\"", "\"share\" or \"copy\""]
+        #expect(words.allSatisfy((said.output + said.errors).contains), "\(said)")
+        #expect(desk.watcher.folders[desk.root]?.isAvailable == true)
     }
 
     @Test func `moving a folder causes one notice, and adding its new path restores protection`()

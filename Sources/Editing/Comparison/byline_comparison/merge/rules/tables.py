@@ -51,7 +51,9 @@ def has_own_headings(versions: list[list[Table]], index: int) -> bool:
 def headed_tables(outlines: Sequence[Outline]) -> list[list[Table]]:
     versions = [outline.tables for outline in outlines]
     if len(set(map(len, versions))) > 1:
-        return versions
+        return [
+            [table for index, table in enumerate(tables) if has_own_headings([tables], index)]
+            for tables in versions]
     headed = [index for index in range(len(versions[0])) if has_own_headings(versions, index)]
     return [[tables[index] for index in headed] for tables in versions]
 

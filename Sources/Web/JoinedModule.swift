@@ -3,16 +3,14 @@
 ///
 /// This works because the files follow three rules: they import only each other, without a cycle,
 /// or `byline-redux.js` in one line; they export only declarations; and no two of them declare the
-/// same name.
+/// same name, even in different folders.
 struct JoinedModule {
-    static let redux = JoinedModule(entry: "byline-redux.js", folder: "src/")
-    static let socket = JoinedModule(entry: "socket.js", folder: "socket/")
+    static let redux = JoinedModule(entry: "byline-redux.js")
+    static let socket = JoinedModule(entry: "socket.js")
 
     private static let reduxImport = "\"../byline-redux.js\";"
 
     let entry: String
-    /// The folder of the files that the entry imports.
-    let folder: String
 
     var text: String {
         var files: [String] = []
@@ -23,11 +21,21 @@ struct JoinedModule {
     /// Lists each file after the files that it imports.
     private func addImports(of file: String, to files: inout [String]) {
         for line in lines(of: file) where line.hasSuffix(".js\";") && !line.hasPrefix("/") {
-            let name = folder + (line.dropLast(2).split(separator: "/").last ?? "")
-            guard !files.contains(name), !line.hasSuffix(Self.reduxImport) else { continue }
-            addImports(of: name, to: &files)
-            files.append(name)
+            let specifier = line.dropLast(2).split(separator: "\"").last ?? ""
+            let path = resolve(specifier, importedBy: file)
+            guard !files.contains(path), !line.hasSuffix(Self.reduxImport) else { continue }
+            addImports(of: path, to: &files)
+            files.append(path)
         }
+    }
+
+    /// The path of an imported file. The specifier is relative to the file that imports it.
+    private func resolve(_ specifier: Substring, importedBy file: String) -> String {
+        var path = file.split(separator: "/").dropLast()
+        for step in specifier.split(separator: "/") where step != "." {
+            path = step == ".." ? path.dropLast() : path + [step]
+        }
+        return path.joined(separator: "/")
     }
 
     /// A file without its imports of the other files. Only the entry keeps its exports.

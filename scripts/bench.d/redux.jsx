@@ -2,7 +2,7 @@
 
 import { createByline, setUpByline } from "../../Sources/Web/redux/byline-redux.js";
 import { useArticle, useDrafts, useStatus } from "../../Sources/Web/redux/react.js";
-import { rebase } from "../../Sources/Web/redux/src/text-state.js";
+import { rebase } from "../../Sources/Web/redux/src/open/text-state.js";
 import { createElement, useEffect, useState } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";

@@ -37,7 +37,7 @@ const files = new Map([
   ...filesIn(here, "/"),
   // A guest has no daemon to import the module from, so the CMS serves a copy.
   ...filesIn(dirname(bylineRedux), "/redux/"),
-  ...filesIn(`${dirname(bylineRedux)}/src`, "/redux/src/"),
+  ...filesBelow(`${dirname(bylineRedux)}/src`, "/redux/src/"),
 ]);
 
 /** @type {(message: string) => never} */
@@ -51,6 +51,15 @@ function filesIn(folder, prefix) {
   /** @type {string[]} */
   const names = readdirSync(folder);
   return names.filter((name) => extname(name) in mediaTypes).map((name) => [prefix + name, `${folder}/${name}`]);
+}
+
+/** @type {typeof filesIn} */
+function filesBelow(folder, prefix) {
+  /** @type {{name: string, isDirectory(): boolean}[]} */
+  const entries = readdirSync(folder, { withFileTypes: true });
+  const inner = entries.filter((entry) => entry.isDirectory())
+    .flatMap(({ name }) => filesBelow(`${folder}/${name}`, `${prefix}${name}/`));
+  return [...filesIn(folder, prefix), ...inner];
 }
 
 /**

@@ -192,7 +192,7 @@ def test_a_copy_outside_the_clone_serves_the_packaged_module(scratch):
     subprocess.run(["tar", "-xf", tarball, "-C", module, "--strip-components=1"], check=True)
 
     server = Server(scratch, script)
-    for file in (module / "byline-redux.js", *module.glob("src/*")):
+    for file in (module / "byline-redux.js", *module.glob("src/**/*.js")):
         path = f"/redux/{file.relative_to(module)}"
         assert server.request("GET", path) == (200, file.read_bytes())
     assert server.request("GET", "/")[0] == 200

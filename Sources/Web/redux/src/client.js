@@ -1,23 +1,23 @@
 // Puts the parts together for one store.
 
-import { actionOfEvent, events, requests } from "./actions.js";
-import { BaseMemory, recordsOfBrowser } from "./base-memory.js";
-import { Connector } from "./connector.js";
-import { DraftStore } from "./draft-store.js";
-import { Editor } from "./editor.js";
-import { defineElements } from "./elements.js";
-import { Emitter } from "./emitter.js";
-import { whileHolding } from "./holding.js";
-import { HTTPClient } from "./http.js";
-import { followLanguage } from "./language.js";
-import { Link } from "./link.js";
-import { LockingActions } from "./locking.js";
-import { Openings } from "./openings.js";
-import { reducer } from "./reducer.js";
-import { articleID, createSelectors } from "./selectors.js";
-import { StoreBridge, combine, createPlainStore } from "./store.js";
-import { Visit } from "./visit.js";
-import { WindowReplay } from "./window-replay.js";
+import { Connector } from "./connection/connector.js";
+import { HTTPClient } from "./connection/http.js";
+import { Link } from "./connection/link.js";
+import { defineElements } from "./forms/elements.js";
+import { BaseMemory, recordsOfBrowser } from "./locks/base-memory.js";
+import { Editor } from "./locks/editor.js";
+import { LockingActions } from "./locks/locking.js";
+import { Visit } from "./locks/visit.js";
+import { DraftStore } from "./open/draft-store.js";
+import { whileHolding } from "./open/holding.js";
+import { Openings } from "./open/openings.js";
+import { Emitter } from "./sharing/emitter.js";
+import { WindowReplay } from "./sharing/window-replay.js";
+import { actionOfEvent, events, requests } from "./store/actions.js";
+import { reducer } from "./store/reducer.js";
+import { articleID, createSelectors } from "./store/selectors.js";
+import { StoreBridge, combine, createPlainStore } from "./store/store.js";
+import { followLanguage } from "./support/language.js";
 
 /** @import { Byline, BylineClient, Options } from "../byline-redux.js" */
 

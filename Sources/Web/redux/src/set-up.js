@@ -1,8 +1,8 @@
 // The one call that a page needs.
 
-import { sleep } from "./async.js";
 import { createClient } from "./client.js";
-import { signIn } from "./sign-in.js";
+import { signIn } from "./connection/sign-in.js";
+import { sleep } from "./support/async.js";
 
 /** @import { SetUpClient, SetUpOptions } from "../byline-redux.js" */
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import { createByline, emitAction, startEditingArticle } from "../../../../Sources/Web/redux/byline-redux.js";
-import { Link } from "../../../../Sources/Web/redux/src/link.js";
+import { Link } from "../../../../Sources/Web/redux/src/connection/link.js";
 import { createTestNewsroom } from "../../../../Sources/Web/redux/testing.js";
 import { endAll, openStore } from "./support.mjs";
 

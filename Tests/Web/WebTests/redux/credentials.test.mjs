@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { afterEach, beforeEach, mock, test } from "node:test";
 import { emitAction, events } from "../../../../Sources/Web/redux/byline-redux.js";
-import { unmarked } from "../../../../Sources/Web/redux/src/sharing.js";
+import { unmarked } from "../../../../Sources/Web/redux/src/sharing/sharing.js";
 import { createTestNewsroom } from "../../../../Sources/Web/redux/testing.js";
 import { locking } from "./original-app.mjs";
 import { endAll, eventually, openStore } from "./support.mjs";

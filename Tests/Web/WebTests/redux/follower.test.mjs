@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Follower } from "../../../../Sources/Web/redux/src/follower.js";
-import { HTTPClient } from "../../../../Sources/Web/redux/src/http.js";
-import { Link } from "../../../../Sources/Web/redux/src/link.js";
+import { Follower } from "../../../../Sources/Web/redux/src/connection/follower.js";
+import { HTTPClient } from "../../../../Sources/Web/redux/src/connection/http.js";
+import { Link } from "../../../../Sources/Web/redux/src/connection/link.js";
 import { createTestNewsroom } from "../../../../Sources/Web/redux/testing.js";
 import { pass } from "./model-browser.mjs";
 

@@ -8,7 +8,9 @@ const sources = new URL("../../../../Sources/Web/redux/", import.meta.url);
 
 for (const [entry, folder] of [["byline-redux.js", "src/"], ["socket.js", "socket/"]]) {
   test(`no two files of ${entry} declare the same name`, () => {
-    const files = [entry, ...readdirSync(new URL(folder, sources)).map((file) => folder + file)];
+    const paths = readdirSync(new URL(folder, sources), { recursive: true })
+      .filter((path) => path.endsWith(".js"));
+    const files = [entry, ...paths.map((path) => folder + path)];
     const names = files.flatMap((file) => [...readFileSync(new URL(file, sources), "utf8")
       .matchAll(/^(?:export )?(?:async )?(?:const|let|class|function\*?) (\w+)/gm)].map((match) => match[1]));
     assert.deepEqual(names.filter((name, index) => names.indexOf(name) !== index), []);

@@ -10,10 +10,16 @@ export const reasons = {
 
 const elementFormImport = 'import { elementForm } from "../../../../Sources/Web/redux/src/element-form.js";';
 
+/** Lists the files in the subfolders too. */
+const deepListing = (folder) =>
+  `readdirSync(${folder}, { recursive: true }).filter((path) => path.endsWith(".js"))`;
+
 /** By release: a file, a text in it, and its replacement. They change how the tests use the module, and no assertion. */
 export const adaptations = {
   "0.23.0": [
     ["merge.test.mjs", "src/merge.js", "src/json.js"],
+    ...[["joining.test.mjs", "new URL(folder, sources)"], ["safari.test.mjs", "sources"]]
+      .map(([file, folder]) => [file, `readdirSync(${folder})`, deepListing(folder)]),
     ["situations.test.mjs", 'step: "takeAnyway"', 'phase: "confirmsTakeAnyway"'],
     ...["lock-control.test.mjs", "take-anyway.test.mjs"].flatMap((file) => [
       [file, "import { LockControl }", `${elementFormImport}\nimport { LockControl }`],

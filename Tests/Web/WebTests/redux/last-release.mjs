@@ -68,6 +68,17 @@ function adaptHelpers(release, folder) {
   }
 }
 
+/** Points a release's imports from `src` to the folders that have those files now. */
+function mapSourcePaths(folder) {
+  const sources = readdirSync(`${root}/${library}/src`, { recursive: true });
+  const paths = new Map(sources.map((path) => [basename(path), path]));
+  const currentPath = (path) => paths.get(basename(path)) ?? path;
+  for (const name of readdirSync(folder).filter((name) => name.endsWith(".mjs"))) {
+    const text = readFileSync(`${folder}/${name}`, "utf8");
+    writeFileSync(`${folder}/${name}`, text.replace(/(?<=redux\/src\/)[\w/-]+\.js/g, currentPath));
+  }
+}
+
 async function testWith(commit) {
   const tree = realpathSync(mkdtempSync(`${tmpdir()}/byline-release-`));
   try {
@@ -79,6 +90,7 @@ async function testWith(commit) {
     const folders = ["Tests/Web/WebTests/redux", "Tests/WebTests/redux"].map((path) => `${tree}/${path}`);
     const folder = folders.find(existsSync);
     adaptHelpers(version, folder);
+    mapSourcePaths(folder);
     return judge(version, await runTests(folder));
   } finally {
     rmSync(tree, { recursive: true });

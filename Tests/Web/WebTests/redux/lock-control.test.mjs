@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { stopEditingArticle } from "../../../../Sources/Web/redux/byline-redux.js";
-import { actionOfEvent } from "../../../../Sources/Web/redux/src/actions.js";
-import { elementForm } from "../../../../Sources/Web/redux/src/element-form.js";
-import { LockControl } from "../../../../Sources/Web/redux/src/lock-control.js";
-import { StoreBridge } from "../../../../Sources/Web/redux/src/store.js";
+import { actionOfEvent } from "../../../../Sources/Web/redux/src/store/actions.js";
+import { elementForm } from "../../../../Sources/Web/redux/src/forms/element-form.js";
+import { LockControl } from "../../../../Sources/Web/redux/src/forms/lock-control.js";
+import { StoreBridge } from "../../../../Sources/Web/redux/src/store/store.js";
 import { assertOutdated, leave, mayStore, pass, receiverOf, revisionKinds, withTabs } from "./model-browser.mjs";
 
 /** Replaces the page's form with an element that has the given text. */

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { initialState } from "../../../../Sources/Web/redux/byline-redux.js";
-import { lockReducer } from "../../../../Sources/Web/redux/src/lock-reducer.js";
-import { initialLockState } from "../../../../Sources/Web/redux/src/lock-state.js";
+import { lockReducer } from "../../../../Sources/Web/redux/src/forms/lock-reducer.js";
+import { initialLockState } from "../../../../Sources/Web/redux/src/forms/lock-state.js";
 
 const only = (item) => ({ ids: ["budget"], entities: { budget: item } });
 

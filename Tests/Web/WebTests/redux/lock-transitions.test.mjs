@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { actionOfEvent } from "../../../../Sources/Web/redux/src/actions.js";
-import { Editor } from "../../../../Sources/Web/redux/src/editor.js";
-import { elementForm } from "../../../../Sources/Web/redux/src/element-form.js";
-import { LockControl } from "../../../../Sources/Web/redux/src/lock-control.js";
-import { StoreBridge } from "../../../../Sources/Web/redux/src/store.js";
+import { actionOfEvent } from "../../../../Sources/Web/redux/src/store/actions.js";
+import { Editor } from "../../../../Sources/Web/redux/src/locks/editor.js";
+import { elementForm } from "../../../../Sources/Web/redux/src/forms/element-form.js";
+import { LockControl } from "../../../../Sources/Web/redux/src/forms/lock-control.js";
+import { StoreBridge } from "../../../../Sources/Web/redux/src/store/store.js";
 import { receiverOf } from "./model-browser.mjs";
 import { pass, settled, withOffice } from "./open-office.mjs";
 

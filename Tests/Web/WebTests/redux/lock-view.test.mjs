@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { initialState } from "../../../../Sources/Web/redux/byline-redux.js";
-import { holderView, lockView } from "../../../../Sources/Web/redux/src/lock-view.js";
+import { holderView, lockView } from "../../../../Sources/Web/redux/src/forms/lock-view.js";
 
 const [ada, grace] = [{ editor: "Ada", self: true }, { editor: "Gr\u202eace", self: false }];
 const only = (item) => (item ? { ids: ["budget"], entities: { budget: item } } : initialState.locks);

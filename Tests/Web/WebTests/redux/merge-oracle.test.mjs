@@ -3,8 +3,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { jsonCopy } from "../../../../Sources/Web/redux/src/json.js";
-import { mergeVersions } from "../../../../Sources/Web/redux/src/merge.js";
+import { jsonCopy } from "../../../../Sources/Web/redux/src/support/json.js";
+import { mergeVersions } from "../../../../Sources/Web/redux/src/open/merge.js";
 import { formats } from "./editor-formats.mjs";
 import { randomFrom } from "./random.mjs";
 

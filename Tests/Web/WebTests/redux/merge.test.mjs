@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isEqualJSON, jsonCopy } from "../../../../Sources/Web/redux/src/json.js";
-import { outgoingText, rebase } from "../../../../Sources/Web/redux/src/text-state.js";
+import { isEqualJSON, jsonCopy } from "../../../../Sources/Web/redux/src/support/json.js";
+import { outgoingText, rebase } from "../../../../Sources/Web/redux/src/open/text-state.js";
 
 test("a copy equals the value's round trip through JSON, whatever the previous copy was", () => {
   const values = [

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createByline, startEditingArticle, stopEditingArticle } from "../../../../Sources/Web/redux/byline-redux.js";
-import { Editor } from "../../../../Sources/Web/redux/src/editor.js";
-import { navigationStart } from "../../../../Sources/Web/redux/src/visit.js";
+import { Editor } from "../../../../Sources/Web/redux/src/locks/editor.js";
+import { navigationStart } from "../../../../Sources/Web/redux/src/locks/visit.js";
 import { createTestNewsroom } from "../../../../Sources/Web/redux/testing.js";
 import { breakable } from "./breakable.mjs";
 import { ModelForm } from "./model-form.mjs";

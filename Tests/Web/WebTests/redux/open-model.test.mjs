@@ -7,8 +7,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { DraftText } from "../../../../Sources/Web/redux/src/draft-text.js";
-import { Writer } from "../../../../Sources/Web/redux/src/writer.js";
+import { DraftText } from "../../../../Sources/Web/redux/src/open/draft-text.js";
+import { Writer } from "../../../../Sources/Web/redux/src/open/writer.js";
 import { mayStore } from "./model-browser.mjs";
 import { ModelRecord, seedIDs } from "./model-record.mjs";
 import { pass, withOffice } from "./open-office.mjs";

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import { startEditingArticle } from "../../../../Sources/Web/redux/byline-redux.js";
-import { Refused } from "../../../../Sources/Web/redux/src/errors.js";
-import { LinePlaces } from "../../../../Sources/Web/redux/src/line.js";
-import { StoreBridge } from "../../../../Sources/Web/redux/src/store.js";
+import { Refused } from "../../../../Sources/Web/redux/src/support/errors.js";
+import { LinePlaces } from "../../../../Sources/Web/redux/src/locks/line.js";
+import { StoreBridge } from "../../../../Sources/Web/redux/src/store/store.js";
 import { createTestNewsroom } from "../../../../Sources/Web/redux/testing.js";
 import { endAll, openStore } from "./support.mjs";
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { events, initialState, reducer, startEditingArticle } from "../../../../Sources/Web/redux/byline-redux.js";
-import { articleStatus } from "../../../../Sources/Web/redux/src/status.js";
+import { articleStatus } from "../../../../Sources/Web/redux/src/store/status.js";
 import { snapshots } from "../../../Support/Situations/snapshots.mjs";
 import { mayStore, pass, withTabs } from "./model-browser.mjs";
 

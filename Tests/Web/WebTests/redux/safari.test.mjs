@@ -18,7 +18,8 @@ const newerFeatures = {
 };
 
 test("the module uses none of the features that came after Safari 16.0", () => {
-  for (const file of readdirSync(sources)) {
+  const files = readdirSync(sources, { recursive: true }).filter((path) => path.endsWith(".js"));
+  for (const file of files) {
     const text = readFileSync(new URL(file, sources), "utf8");
     for (const [name, pattern] of Object.entries(newerFeatures)) assert.ok(!pattern.test(text), `${file} uses ${name}`);
   }

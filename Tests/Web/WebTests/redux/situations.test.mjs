@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createByline, events, reducer } from "../../../../Sources/Web/redux/byline-redux.js";
-import { actionOfEvent } from "../../../../Sources/Web/redux/src/actions.js";
-import { dateAndTime } from "../../../../Sources/Web/redux/src/language.js";
-import { holderView, lockView } from "../../../../Sources/Web/redux/src/lock-view.js";
+import { actionOfEvent } from "../../../../Sources/Web/redux/src/store/actions.js";
+import { dateAndTime } from "../../../../Sources/Web/redux/src/support/language.js";
+import { holderView, lockView } from "../../../../Sources/Web/redux/src/forms/lock-view.js";
 import { ada, arrival, article, lockChange, pendingClaim, sliceIn, snapshots } from "../../../Support/Situations/snapshots.mjs";
 
 /** Returns the bar's text and its buttons' labels, in a tab whose claim has that status. */

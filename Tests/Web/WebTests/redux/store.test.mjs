@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import { createByline, emitAction, events, initialState, matchers, reducer, startEditingArticle, stopEditingArticle }
   from "../../../../Sources/Web/redux/byline-redux.js";
-import { actionOfEvent } from "../../../../Sources/Web/redux/src/actions.js";
+import { actionOfEvent } from "../../../../Sources/Web/redux/src/store/actions.js";
 import { createTestNewsroom } from "../../../../Sources/Web/redux/testing.js";
 import { endAll, eventually, openStore } from "./support.mjs";
 

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startEditingArticle } from "../../../../Sources/Web/redux/byline-redux.js";
-import { actionOfEvent } from "../../../../Sources/Web/redux/src/actions.js";
-import { elementForm } from "../../../../Sources/Web/redux/src/element-form.js";
-import { LockControl } from "../../../../Sources/Web/redux/src/lock-control.js";
-import { StoreBridge } from "../../../../Sources/Web/redux/src/store.js";
+import { actionOfEvent } from "../../../../Sources/Web/redux/src/store/actions.js";
+import { elementForm } from "../../../../Sources/Web/redux/src/forms/element-form.js";
+import { LockControl } from "../../../../Sources/Web/redux/src/forms/lock-control.js";
+import { StoreBridge } from "../../../../Sources/Web/redux/src/store/store.js";
 import { pass, receiverOf, withTabs } from "./model-browser.mjs";
 
 const advice = "Wait, or take it over anyway.";

@@ -251,7 +251,7 @@ paths:
     post:
       tags: [Locks]
       summary: Claims a free or orphaned article. If this member already holds it, the lock stays and is also added to the given session.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, not: { required: [reserve], properties: { reserve: { const: true } }, anyOf: [{ required: [session], properties: { session: { type: string } } }, { required: [agent], properties: { agent: { type: string, minLength: 1 } } }] }, properties: { reserve: { $ref: '#/components/schemas/LockRequest/properties/reserve' }, untilOpened: { $ref: '#/components/schemas/LockRequest/properties/untilOpened' }, lease: { $ref: '#/components/schemas/LockRequest/properties/lease' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/LockRequest' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`' }
@@ -264,7 +264,7 @@ paths:
     post:
       tags: [Locks]
       summary: Releases this member's lock or pending claim, and optionally records the last saved revision.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, session: { type: [string, 'null'], description: 'With `exclusive`: the id of the session. Otherwise it is ignored' }, exclusive: { $ref: '#/components/schemas/LockRequest/properties/exclusive' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ReleaseRequest' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`released`' }
@@ -280,7 +280,7 @@ paths:
 
         Two editors who go on from one revision make a fork, unless the first change was reverted. A save starts
         from the `revision` of its claim or check, or else from the last known one.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, base: { $ref: '#/components/schemas/LockRequest/properties/base' }, claim: { $ref: '#/components/schemas/LockRequest/properties/claim' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, sequence: { $ref: '#/components/schemas/LockRequest/properties/sequence' }, changes: { type: [string, 'null'], enum: [saved, unsaved, possiblyUnsaved, null], description: 'The state after the save; default is `saved`' }, cannotSave: { $ref: '#/components/schemas/LockRequest/properties/cannotSave' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/SavedRequest' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`saved`' }
@@ -295,7 +295,7 @@ paths:
         Each session has its own state, and all requests without a session share one state. The lock is
         unsaved while any of these states is unsaved. Only a change of the combined state is sent over the
         network.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { session: { $ref: '#/components/schemas/LockRequest/properties/session' }, sequence: { $ref: '#/components/schemas/LockRequest/properties/sequence' }, cannotSave: { $ref: '#/components/schemas/LockRequest/properties/cannotSave' }, changes: { type: [string, 'null'], enum: [unsaved, possiblyUnsaved, unchanged, null], description: 'Default is `unsaved`' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ChangesRequest' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`reported`' }
@@ -544,7 +544,7 @@ paths:
     post:
       tags: [Locks]
       summary: Claims all of the articles or none. Afterwards the claims are independent of each other.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [articles], properties: { articles: { $ref: '#/components/schemas/ArticleList' }, desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/BatchRequest' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/BatchAnswer', description: '`held`' }
@@ -556,7 +556,7 @@ paths:
     post:
       tags: [Locks]
       summary: Releases all of the articles, or none.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [articles], properties: { articles: { $ref: '#/components/schemas/ArticleList' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/BatchReleaseRequest' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/BatchAnswer', description: '`released`' }
@@ -565,7 +565,7 @@ paths:
     post:
       tags: [Sessions and presence]
       summary: Sets this editor's away note, or clears it if `note` is omitted. The editor's next claim also clears it.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/AwayRequest' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: This member, content: { application/json: { schema: { $ref: '#/components/schemas/Presence' } } } }
@@ -575,7 +575,7 @@ paths:
       tags: [Waiting and hand-over]
       summary: Takes an article over from its holder, who is notified.
       description: If the lock has unsaved changes, the request waits up to 5 s for the holder's programs to save. The result is in the `handover` field of the returned lock.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { now: { $ref: '#/components/schemas/LockRequest/properties/now' }, undo: { $ref: '#/components/schemas/LockRequest/properties/undo' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, reason: { $ref: '#/components/schemas/LockRequest/properties/reason' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' }, from: { $ref: '#/components/schemas/LockRequest/properties/from' }, force: { $ref: '#/components/schemas/LockRequest/properties/force' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, lease: { $ref: '#/components/schemas/LockRequest/properties/lease' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/TakeRequest' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`' }
@@ -596,7 +596,7 @@ paths:
         has no `more`. The stream counts as a connection of the given session, and opens that session if
         necessary. A client that loses the stream keeps its place if it repeats the request with the same
         session within ten seconds. DELETE /v1/sessions/{session} leaves the line immediately.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, seconds: { $ref: '#/components/schemas/LockRequest/properties/seconds' }, lasting: { $ref: '#/components/schemas/LockRequest/properties/lasting' }, question: { $ref: '#/components/schemas/LockRequest/properties/question' }, acksOnly: { $ref: '#/components/schemas/LockRequest/properties/acksOnly' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, lease: { $ref: '#/components/schemas/LockRequest/properties/lease' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/WaitRequest' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`; or a stream' }
@@ -620,7 +620,7 @@ paths:
       tags: [Waiting and hand-over]
       summary: Hands an article over to another member. No third member can claim it in between.
       description: If the lock has unsaved changes, the request waits up to 5 s for this member's programs to save.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [to], properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, to: { type: string, minLength: 1 } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/GiveRequest' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`given`; `next` is the recipient' }
@@ -642,7 +642,7 @@ paths:
         An unanswered request expires 15 seconds after its deadline, even across restarts and sleep. This
         member then receives `answered` with the answer `expired`. After the answer `later`, it stays in line
         until an hour after the promised time.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, message: { $ref: '#/components/schemas/LockRequest/properties/message' }, seconds: { type: [integer, 'null'], minimum: 1, maximum: 86400 } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/AskRequest' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '202': { $ref: '#/components/responses/LockAnswer', description: '`asked`; or `pending`: this member''s own claim is waiting for acknowledgements (policy quorum)' }
@@ -654,7 +654,7 @@ paths:
     post:
       tags: [Waiting and hand-over]
       summary: Answers a colleague's request for an article that this member holds.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [answer], properties: { answer: { type: string, enum: [give, decline, later] }, seconds: { type: [number, 'null'], description: 'With `later`, the number of seconds until the hand-over' }, to: { $ref: '#/components/schemas/LockRequest/properties/to' }, message: { $ref: '#/components/schemas/LockRequest/properties/message' } }, oneOf: [{ properties: { answer: { enum: [give, decline] } } }, { required: [seconds], properties: { answer: { const: later }, seconds: { type: integer, minimum: 1, maximum: 86400 } } }] } } } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/AnswerRequest' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`answered`; `given` when the answer was `give`' }
@@ -667,7 +667,7 @@ paths:
     post:
       tags: [Saves]
       summary: Checks whether the article may be saved under a token or a claim. Only 200 permits the save; see integrator/Fencing.md.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, description: 'A `claim`, a `token`, both if they belong together, or neither. An empty `revision` is `staleCopy` once the article has a recorded save; null compares nothing. The fields `session`, `agent`, `form`, `sequence` and `signal` are ignored, and any other is refused unless it is null', properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, claim: { $ref: '#/components/schemas/LockRequest/properties/claim' }, token: { $ref: '#/components/schemas/LockRequest/properties/token' }, session: {}, agent: {}, form: {}, sequence: {}, signal: {} }, additionalProperties: { type: 'null' } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/CheckRequest' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/CheckAnswer', description: '`current`' }
@@ -1124,6 +1124,14 @@ components:
     Text: { type: [string, 'null'], pattern: '^[^\x00-\x1F\x7F-\x9F]*$', description: 'Text without control characters. Limits count bytes of UTF-8, and a character takes up to four' }
     Name: { type: [string, 'null'], minLength: 1 }
     ClaimID: { type: [string, 'null'], pattern: '^[0-9]{1,16}-[0-9a-f]{64}$' }
+    OptionalSessionID: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$' }
+    AgentName: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'The name of the agent that makes the request, at most 64 bytes; defaults to the session''s agent. An agent never shares or ends the lock of the user on its machine: such a request is refused with `exclusive`' }
+    TokenFloor: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'A token that the claim must exceed, because the CMS has seen it; at most 2^24 above the daemon''s Lamport clock, which it advances by at most 2^24 a minute' }
+    ClaimContext: { description: 'Any JSON of at most 1,024 bytes and 60 levels, which every member sees in the lock' }
+    ResumedClaim: { $ref: '#/components/schemas/ClaimID', description: 'The session''s earlier claim; refused with `superseded` if anyone, this member included, has begun another tenure since' }
+    Lease: { type: [integer, 'null'], minimum: 1, maximum: 3600, description: 'In a session: the seconds after which the claim ends; until then it lasts even if the session has no connection. The session''s next claim replaces the lease, and a restart of the daemon removes it' }
+    ReportSequence: { type: [integer, 'null'], minimum: 0, maximum: 18446744073709551615, description: 'A number that increases with each report of a session; a state, or a revision that is already recorded, is ignored if its number is lower' }
+    CannotSave: { type: [boolean, 'null'], default: false, description: 'Tells the daemon after a `yield` not to wait for this program to save' }
     Activity:
       type: object
       required: [state]
@@ -1295,7 +1303,7 @@ components:
     Kind: { type: string, examples: [person, agent], description: 'agent: an autonomous program' }
     EditorText: { type: string, description: 'The message for an editor, as whole sentences without a command. If it is absent, show the ordinary message' }
     AskOutlook: { type: string, examples: [kept, keptWhileUnsaved, passesIfIdle, passes], description: 'asked: what happens if the holder does not answer. The holder keeps the article, always or while it may be unsaved; or it passes to the asker, if the holder does not work on it or is an agent' }
-    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, writer: { type: [string, 'null'], description: 'Who has overwritten the file: a member''s id, `here`, or `elsewhere` if that is unknown. Another overwrite by the same person within two minutes updates this alert, and notifies nobody, unless the editor has read it' }, holdersWrite: { anyOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'With `writer`: when the holder''s text was last written to the file. An overwrite after another such write gets an alert of its own' }, endsWhenRead: { type: [boolean, 'null'], description: 'The warning ends when it is marked as seen, because no later event ends it' }, recurs: { type: [boolean, 'null'], description: 'A restarted watcher raises the alert again. It is not stored, and a repetition replaces it' }, describesHolder: { type: [boolean, 'null'], description: 'For `fileHeld`: while a colleague''s lock keeps the editor out, the daemon replaces the texts with what it knows about that colleague, and keeps them current' }, lostText: { type: [boolean, 'null'], description: 'A text was overwritten, displaced or deleted, so the desktop notification has the urgency critical' }, keptVersion: { type: [boolean, 'null'], description: 'The event''s `keptVersion`' }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence' }, translations: { type: [object, 'null'], additionalProperties: { type: string }, description: 'For a guest: `editorText` by language' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } }
+    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, writer: { type: [string, 'null'], description: 'Who has overwritten the file: a member''s id, `here`, or `elsewhere` if that is unknown. Another overwrite by the same person within two minutes updates this alert, and notifies nobody, unless the editor has read it' }, holdersWrite: { anyOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'With `writer`: when the holder''s text was last written to the file. An overwrite after another such write gets an alert of its own' }, endsWhenRead: { type: [boolean, 'null'], description: 'The warning ends when it is marked as seen, because no later event ends it' }, recurs: { type: [boolean, 'null'], description: 'A restarted watcher raises the alert again. It is not stored, and a repetition replaces it' }, describesHolder: { type: [boolean, 'null'], description: 'For `fileHeld`: while a colleague''s lock keeps the editor out, the daemon replaces the texts with what it knows about that colleague, and keeps them current' }, lostText: { type: [boolean, 'null'], description: 'A text was overwritten, displaced or deleted, so the desktop notification has the urgency critical' }, keptVersion: { type: [boolean, 'null'], description: 'The event''s `keptVersion`' }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence' }, translations: { type: [object, 'null'], additionalProperties: { type: string }, description: 'For a guest: `editorText` by language' }, session: { $ref: '#/components/schemas/OptionalSessionID' } } }
     LanguageSetting: { type: object, required: [language, chosen], properties: { language: { type: string, description: 'The code of the language in use, such as de' }, chosen: { type: [string, 'null'], description: Null while the locale decides } } }
     FolderList:
       type: object
@@ -1475,42 +1483,161 @@ components:
         message: { type: string, description: 'The message of that request, for the holder and the asker' }
         askedAt: { $ref: '#/components/schemas/Time', description: 'When that request arrived, for the holder' }
     LockRequest:
-      description: A request about one article. A field applies to the operations that its description lists, or to all if it lists none. Null is the same as absent.
+      description: A claim. Null is the same as absent.
       type: object
       properties:
-        desk: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, wait: the section; at most 64 bytes' }
-        title: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'claim, wait: the headline; at most 256 bytes' }
-        note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'claim, take, wait: a note for colleagues, shown in the line and with the claim; release, give: a note for the next holder; at most 256 bytes' }
-        session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$', description: 'claim, take, wait, ask: the session whose end also ends the claim or request; release: see `exclusive`; saved, changes: the reporting session' }
-        agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, take, wait, ask, release, give: the name of the agent that makes the request, at most 64 bytes; defaults to the session''s agent. An agent never shares or ends the lock of the user on its machine: such a request is refused with `exclusive`' }
-        revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'claim, take, wait: the revision of the caller''s copy, which causes a warning if another revision was saved last; release, saved: the CMS''s name for the saved revision, passed on to the next holder; check: the revision on which the text to be saved is based; at most 128 bytes' }
-        offline: { type: [boolean, 'null'], default: false, description: 'claim, take: allows claiming a colleague''s article while this machine is cut off, or is alone and does not know that the holder has left' }
-        above: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'claim, take, wait: a token that the claim must exceed, because the CMS has seen it; at most 2^24 above the daemon''s Lamport clock, which it advances by at most 2^24 a minute' }
-        reason: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'take: the reason, shown to the current holder; at most 256 bytes' }
-        confirmed: { type: [boolean, 'null'], default: false, description: 'take: the user has confirmed the take-over although the holder may be active; claim, wait, in a session: a person has just requested the claim, which verifies the lock while the daemon is alone' }
-        from: { type: [string, 'null'], description: 'take: the holder for whom the user confirmed, as a name or a member key. If another member holds the article by now, the request is refused with needsConfirmation again' }
-        force: { type: [boolean, 'null'], default: false, description: 'take: allows an agent to take the article from a person' }
-        to: { $ref: '#/components/schemas/Name', description: 'give (required), answer (required if there are several requests): an editor name, a device name, a member key, or at least the first 8 digits of a key' }
-        answer: { type: [string, 'null'], enum: [give, decline, later, null], description: 'answer (required)' }
-        message: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'ask, answer: at most 256 bytes' }
-        seconds: { type: [number, 'null'], minimum: 0, maximum: 31622400, description: 'ask: how long the holder has to answer, 1 to 86400, default 120; values below 30 are raised to 30. answer with `later` (required): the time in which you expect to finish, 1 to 86400. wait: how long to wait, even across restarts and sleep; unlimited by default' }
-        reserve: { type: [boolean, 'null'], default: false, description: 'claim: whether the lock stays while this machine is off, and does not pass to the line or after an unanswered request. It also reserves a lock that this member holds already. It is a bad request with `agent` or `session`, in a batch, and for take, wait or ask' }
-        lasting: { type: [boolean, 'null'], default: false, description: 'wait: whether the claim stays when the session ends. It then lasts until it is released or, with `question`, until it is opened' }
-        question: { type: [string, 'null'], description: 'wait, in a stream: the `question` id of a request to the holder. The wait ends if the holder declines that request' }
-        acksOnly: { type: [boolean, 'null'], default: false, description: 'wait, in a stream: waits only for the acknowledgements of an existing claim (policy quorum), and never joins the line' }
-        token: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'check: the token to check. With `claim`, it must be that claim''s token' }
-        claim: { $ref: '#/components/schemas/ClaimID', description: 'check: the claim to check (a lock''s `claim`); defaults to this member''s current claim. Two sides of a partition can assign the same token to different claims. saved: the claim that permitted the save' }
-        base: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'saved: the revision on which the text is based; defaults to the revision that the holder last reported' }
-        context: { description: 'claim, take, wait: any JSON of at most 1,024 bytes and 60 levels, which every member sees in the lock' }
-        resume: { $ref: '#/components/schemas/ClaimID', description: 'claim, take, wait: the session''s earlier claim; refused with `superseded` if anyone, this member included, has begun another tenure since' }
-        exclusive: { type: [boolean, 'null'], default: false, description: 'release: end only the claim or place in line of the exclusive `session`, even if that session has ended' }
-        lease: { type: [integer, 'null'], minimum: 1, maximum: 3600, description: 'claim, take, wait, in a session: the seconds after which the claim ends; until then it lasts even if the session has no connection. The session''s next claim replaces the lease, and a restart of the daemon removes it' }
-        changes: { type: [string, 'null'], examples: [unsaved, possiblyUnsaved, unchanged, saved], description: 'changes, saved: the state of the program''s text' }
-        cannotSave: { type: [boolean, 'null'], default: false, description: 'changes, saved: tells the daemon after a `yield` not to wait for this program to save' }
-        sequence: { type: [integer, 'null'], minimum: 0, maximum: 18446744073709551615, description: 'changes, saved: a number that increases with each report of a session; a state, or a revision that is already recorded, is ignored if its number is lower' }
-        now: { type: [boolean, 'null'], default: false, description: 'take: takes over without letting the holder save first' }
-        undo: { type: [boolean, 'null'], default: false, description: 'take: takes the article back without confirmation within 10 minutes of losing it; otherwise refused with `nothingToUndo`' }
-        untilOpened: { type: [boolean, 'null'], default: false, description: 'claim: whether the claim leaves the lifetime of a lock that this member holds as it is, so that it counts neither as opening the article nor as a claim by hand. Outside a session, a new lock then has `untilOpened`' }
+        desk: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'The section; at most 64 bytes' }
+        title: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'The headline; at most 256 bytes' }
+        note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'A note for colleagues, shown in the line and with the claim; at most 256 bytes' }
+        session: { $ref: '#/components/schemas/OptionalSessionID', description: 'The session whose end also ends the claim' }
+        agent: { $ref: '#/components/schemas/AgentName' }
+        revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'The revision of the caller''s copy, which causes a warning if another revision was saved last; at most 128 bytes' }
+        offline: { type: [boolean, 'null'], default: false, description: 'Allows claiming a colleague''s article while this machine is cut off, or is alone and does not know that the holder has left' }
+        confirmed: { type: [boolean, 'null'], default: false, description: 'In a session: a person has just requested the claim, which verifies the lock while the daemon is alone' }
+        above: { $ref: '#/components/schemas/TokenFloor' }
+        context: { $ref: '#/components/schemas/ClaimContext' }
+        resume: { $ref: '#/components/schemas/ResumedClaim' }
+        lease: { $ref: '#/components/schemas/Lease' }
+        reserve: { type: [boolean, 'null'], default: false, description: 'Whether the lock stays while this machine is off, and does not pass to the line or after an unanswered request. It also reserves a lock that this member holds already. It is a bad request with `agent` or `session`, in a batch, and for take, wait or ask' }
+        untilOpened: { type: [boolean, 'null'], default: false, description: 'Whether the claim leaves the lifetime of a lock that this member holds as it is, so that it counts neither as opening the article nor as a claim by hand. Outside a session, a new lock then has `untilOpened`' }
+      not:
+        required: [reserve]
+        properties: { reserve: { const: true } }
+        anyOf:
+          - { required: [session], properties: { session: { type: string } } }
+          - { required: [agent], properties: { agent: { type: string, minLength: 1 } } }
+    ReleaseRequest:
+      description: A release. Null is the same as absent.
+      type: object
+      properties:
+        note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'A note for the next holder; at most 256 bytes' }
+        revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'The CMS''s name for the saved revision, passed on to the next holder; at most 128 bytes' }
+        session: { type: [string, 'null'], description: 'With `exclusive`: the id of the session. Otherwise it is ignored' }
+        exclusive: { type: [boolean, 'null'], default: false, description: 'Ends only the claim or place in line of the exclusive `session`, even if that session has ended' }
+        agent: { $ref: '#/components/schemas/AgentName' }
+    TakeRequest:
+      description: A take-over. Null is the same as absent.
+      type: object
+      properties:
+        note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'A note for colleagues, shown in the line and with the claim; at most 256 bytes' }
+        session: { $ref: '#/components/schemas/OptionalSessionID', description: 'The session whose end also ends the claim' }
+        agent: { $ref: '#/components/schemas/AgentName' }
+        revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'The revision of the caller''s copy, which causes a warning if another revision was saved last; at most 128 bytes' }
+        offline: { type: [boolean, 'null'], default: false, description: 'Allows claiming a colleague''s article while this machine is cut off, or is alone and does not know that the holder has left' }
+        reason: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'The reason, shown to the current holder; at most 256 bytes' }
+        confirmed: { type: [boolean, 'null'], default: false, description: 'The user has confirmed the take-over although the holder may be active' }
+        from: { type: [string, 'null'], description: 'The holder for whom the user confirmed, as a name or a member key. If another member holds the article by now, the request is refused with needsConfirmation again' }
+        force: { type: [boolean, 'null'], default: false, description: 'Allows an agent to take the article from a person' }
+        now: { type: [boolean, 'null'], default: false, description: 'Takes over without letting the holder save first' }
+        undo: { type: [boolean, 'null'], default: false, description: 'Takes the article back without confirmation within 10 minutes of losing it; otherwise refused with `nothingToUndo`' }
+        above: { $ref: '#/components/schemas/TokenFloor' }
+        context: { $ref: '#/components/schemas/ClaimContext' }
+        resume: { $ref: '#/components/schemas/ResumedClaim' }
+        lease: { $ref: '#/components/schemas/Lease' }
+    WaitRequest:
+      description: A claim that may wait in line. Null is the same as absent.
+      type: object
+      properties:
+        desk: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'The section; at most 64 bytes' }
+        title: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'The headline; at most 256 bytes' }
+        note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'A note for colleagues, shown in the line and with the claim; at most 256 bytes' }
+        session: { $ref: '#/components/schemas/OptionalSessionID', description: 'The session whose end also ends the claim or request' }
+        agent: { $ref: '#/components/schemas/AgentName' }
+        revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'The revision of the caller''s copy, which causes a warning if another revision was saved last; at most 128 bytes' }
+        confirmed: { type: [boolean, 'null'], default: false, description: 'In a session: a person has just requested the claim, which verifies the lock while the daemon is alone' }
+        seconds: { type: [number, 'null'], minimum: 0, maximum: 31622400, description: 'How long to wait, even across restarts and sleep; unlimited by default' }
+        lasting: { type: [boolean, 'null'], default: false, description: 'Whether the claim stays when the session ends. It then lasts until it is released or, with `question`, until it is opened' }
+        question: { type: [string, 'null'], description: 'In a stream: the `question` id of a request to the holder. The wait ends if the holder declines that request' }
+        acksOnly: { type: [boolean, 'null'], default: false, description: 'In a stream: waits only for the acknowledgements of an existing claim (policy quorum), and never joins the line' }
+        above: { $ref: '#/components/schemas/TokenFloor' }
+        context: { $ref: '#/components/schemas/ClaimContext' }
+        resume: { $ref: '#/components/schemas/ResumedClaim' }
+        lease: { $ref: '#/components/schemas/Lease' }
+    GiveRequest:
+      description: A hand-over. Null is the same as absent.
+      type: object
+      required: [to]
+      properties:
+        to: { type: string, minLength: 1, description: 'The recipient: an editor name, a device name, a member key, or at least the first 8 digits of a key' }
+        note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'A note for the next holder; at most 256 bytes' }
+        agent: { $ref: '#/components/schemas/AgentName' }
+    AskRequest:
+      description: A request to the holder. Null is the same as absent.
+      type: object
+      properties:
+        message: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'A message for the holder; at most 256 bytes' }
+        seconds: { type: [integer, 'null'], minimum: 1, maximum: 86400, description: 'How long the holder has to answer, by default 120; values below 30 are raised to 30' }
+        session: { $ref: '#/components/schemas/OptionalSessionID', description: 'The session whose end also ends the claim or request' }
+        agent: { $ref: '#/components/schemas/AgentName' }
+    AnswerRequest:
+      description: The holder's answer. Null is the same as absent.
+      type: object
+      required: [answer]
+      properties:
+        answer: { type: string, enum: [give, decline, later] }
+        seconds: { type: [number, 'null'], description: 'Required with `later`: the number of seconds until the hand-over, 1 to 86400' }
+        to: { $ref: '#/components/schemas/Name', description: 'Required if there are several requests: an editor name, a device name, a member key, or at least the first 8 digits of a key' }
+        message: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'A message for the colleague who has asked; at most 256 bytes' }
+      oneOf:
+        - properties: { answer: { enum: [give, decline] } }
+        - required: [seconds]
+          properties: { answer: { const: later }, seconds: { type: integer, minimum: 1, maximum: 86400 } }
+    CheckRequest:
+      description: 'A `claim`, a `token`, both if they belong together, or neither. An empty `revision` is `staleCopy` once the article has a recorded save; null compares nothing. The fields `session`, `agent`, `form`, `sequence` and `signal` are ignored, and any other is refused unless it is null'
+      type: object
+      properties:
+        revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'The revision on which the text to be saved is based; at most 128 bytes' }
+        claim: { $ref: '#/components/schemas/ClaimID', description: 'The claim to check (a lock''s `claim`); defaults to this member''s current claim. Two sides of a partition can assign the same token to different claims' }
+        token: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'The token to check. With `claim`, it must be that claim''s token' }
+        session: {}
+        agent: {}
+        form: {}
+        sequence: {}
+        signal: {}
+      additionalProperties: { type: 'null' }
+    SavedRequest:
+      description: The report of a save. Null is the same as absent.
+      type: object
+      properties:
+        revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'The CMS''s name for the saved revision, passed on to the next holder; at most 128 bytes' }
+        base: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'The revision on which the text is based, by default the one that the holder last reported; at most 128 bytes' }
+        claim: { $ref: '#/components/schemas/ClaimID', description: 'The claim that permitted the save' }
+        session: { $ref: '#/components/schemas/OptionalSessionID', description: 'The reporting session' }
+        sequence: { $ref: '#/components/schemas/ReportSequence' }
+        changes: { type: [string, 'null'], enum: [saved, unsaved, possiblyUnsaved, null], description: 'The state after the save; default is `saved`' }
+        cannotSave: { $ref: '#/components/schemas/CannotSave' }
+    ChangesRequest:
+      description: The report of unsaved changes. Null is the same as absent.
+      type: object
+      properties:
+        changes: { type: [string, 'null'], enum: [unsaved, possiblyUnsaved, unchanged, null], description: 'The state of the program''s text; default is `unsaved`' }
+        session: { $ref: '#/components/schemas/OptionalSessionID', description: 'The reporting session' }
+        sequence: { $ref: '#/components/schemas/ReportSequence' }
+        cannotSave: { $ref: '#/components/schemas/CannotSave' }
+    BatchRequest:
+      description: A claim of several articles. Null is the same as absent.
+      type: object
+      required: [articles]
+      properties:
+        articles: { $ref: '#/components/schemas/ArticleList' }
+        desk: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'The section; at most 64 bytes' }
+        note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'A note for colleagues, shown in the line and with the claim; at most 256 bytes' }
+        session: { $ref: '#/components/schemas/OptionalSessionID', description: 'The session whose end also ends the claim' }
+        agent: { $ref: '#/components/schemas/AgentName' }
+        offline: { type: [boolean, 'null'], default: false, description: 'Allows claiming a colleague''s article while this machine is cut off, or is alone and does not know that the holder has left' }
+    BatchReleaseRequest:
+      description: A release of several articles. Null is the same as absent.
+      type: object
+      required: [articles]
+      properties:
+        articles: { $ref: '#/components/schemas/ArticleList' }
+        note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'A note for the next holder; at most 256 bytes' }
+        agent: { $ref: '#/components/schemas/AgentName' }
+    AwayRequest:
+      description: An away note. Null is the same as absent.
+      type: object
+      properties:
+        note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'The note that colleagues see; at most 256 bytes' }
     ArticleList: { type: array, minItems: 1, maxItems: 16, items: { $ref: '#/components/schemas/ArticleID' } }
     BatchAnswer:
       type: object

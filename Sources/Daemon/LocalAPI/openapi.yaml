@@ -1578,6 +1578,7 @@ components:
         seconds: { type: [number, 'null'], description: 'Required with `later`: the number of seconds until the hand-over, 1 to 86400' }
         to: { $ref: '#/components/schemas/Name', description: 'Required if there are several requests: an editor name, a device name, a member key, or at least the first 8 digits of a key' }
         message: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'A message for the colleague who has asked; at most 256 bytes' }
+        agent: { $ref: '#/components/schemas/AgentName' }
       oneOf:
         - properties: { answer: { enum: [give, decline] } }
         - required: [seconds]

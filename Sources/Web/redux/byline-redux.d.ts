@@ -69,6 +69,13 @@ export interface Lock {
   holder: Holder;
   /** A reserved story stays `held` while its holder's machine is off, and does not pass to the line by itself. */
   reserved?: boolean;
+  /** This member holds the lock, and no session ends it at present. Otherwise it is absent. */
+  lasting?: boolean;
+  /**
+   * This member got the lock from a colleague, and has not opened the article since. Once it is
+   * opened, the lock ends with its last session. Any other `lasting` lock stays until its release.
+   */
+  untilOpened?: boolean;
   term: number;
   token: number;
   claim: string;

@@ -43,6 +43,8 @@ export const isLoss: (action: unknown) => action is StandardAction<NewsroomEvent
 is<number | undefined>()(event.alert);
 is<boolean | undefined>()(event.keptVersion);
 is<boolean | undefined>()(event.lock?.reserved);
+is<boolean | undefined>()(event.lock?.lasting);
+is<boolean | undefined>()(event.lock?.untilOpened);
 is<string | null | undefined>()(event.at);
 is<string | null | undefined>()(actions.filter(events.questionMissed.match)[0].payload.message);
 export const unknownField: string = event.addedLater;

@@ -76,6 +76,22 @@ for (const serverChecksBase of [false, true]) {
     assert.deepEqual([cms.permits.map(({ intent }) => intent), form.now.message], [["publish", undefined], ""]);
   });
 
+  scene("a failed Publish does not hide that a later autosave fails", async ({ cms, ada }) => {
+    const form = await openEditable(ada, { autosave: 500 });
+    const publishNews = "Your last action may not have gone through: no title.";
+    const news = () => [form.now.message, form.now.error.message, form.verbs];
+    cms.failures.save.push("no title");
+    await form.save({ intent: "publish" });
+    cms.failures.save.push(...Array(10).fill("status 500"));
+    type(form, { body: "Mine" });
+    await pass(1000);
+    const autosaveNews = "Your text was not saved: status 500.";
+    assert.deepEqual(news(), [`${publishNews} ${autosaveNews}`, "status 500", ["save"]]);
+    cms.failures.save = [];
+    await pass(5000);
+    assert.deepEqual([cms.stored.text.body, ...news()], ["Mine", publishNews, "no title", []]);
+  });
+
   scene("a Publish that waits sends the text of its press, with the server's changes", async ({ cms, ada }) => {
     cms.normalize = trimmed;
     const form = await openEditable(ada);

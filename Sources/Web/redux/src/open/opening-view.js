@@ -12,7 +12,12 @@ import { asSentence, dateAndTime, joinSentences, t } from "../support/language.j
 /** @import { SaveFailure } from "./writer.js" */
 
 /** @typedef {Pick<TextState, "review" | "offered"> & Pick<ArticleSnapshot, "draft" | "mayType">} ShownText */
-/** @typedef {{load?: {error: unknown} | null, save?: SaveFailure | null}} Failures */
+/**
+ * @typedef {object} Failures
+ * @property {{error: unknown} | null} [load]
+ * @property {SaveFailure | null} [intent] of a save with an intent
+ * @property {SaveFailure | null} [save] of any other save
+ */
 
 /**
  * The view of an opening that claims nothing.
@@ -49,16 +54,17 @@ function reviewText({ restoredAt, isMerged }) {
  * The most urgent news about the text.
  * @type {(text: ShownText, failures: Failures) => string}
  */
-function textNews({ review, offered, draft, mayType }, { load, save }) {
+function textNews({ review, offered, draft, mayType }, { load, intent, save }) {
   if (load) return loadFailureText(load.error);
-  const summary = save && saveFailureSummary(save);
+  const failedSaves = [intent, save].flatMap((failure) => failure ?? []);
+  const summary = joinSentences(...failedSaves.map(saveFailureSummary));
   if (offered) return joinSentences(summary, newerSaveText(true));
   if (review?.isMerged && draft?.conflicts.length) {
     const conflict = t("Some of your changes conflict with a newer text, and are kept as a draft.");
     return joinSentences(summary, conflict, mayType && t("Check the rest before you save it."));
   }
   if (review && mayType) return joinSentences(summary, reviewText(review));
-  if (save) return saveFailureText(save);
+  if (failedSaves.length > 0) return joinSentences(...failedSaves.map(saveFailureText));
   if (!draft) return "";
   // Translators: {moment} is a date with its time, such as "5 Jan, 17:30".
   return t("Your unsaved text from {moment} is kept as a draft: copy what you want to keep.", { moment: dateAndTime(draft.at) });
@@ -75,7 +81,7 @@ export function openingBar(view, text, failures) {
   const choices = new Map(view.choices);
   const isEditing = view.state === "editing";
   const offered = isEditing ? text.offered : undefined;
-  if (isEditing && failures.save && !failures.save.hadIntent) choices.set("save", t("Save again"));
+  if (isEditing && failures.save) choices.set("save", t("Save again"));
   if (failures.load || offered) choices.set("load", t("Load the current text"));
   if (text.review) choices.set("revert", t("Discard my changes"));
   if (text.draft) choices.set("discard", t("Discard the draft"));

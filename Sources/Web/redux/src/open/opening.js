@@ -193,7 +193,7 @@ export class Opening {
   revert() {
     const { sent, offered } = this.text.state ?? {};
     this.text.revert();
-    this.writer.failure = null;
+    this.writer.clearFailures();
     // The CMS may have another text than the one that the form shows now.
     if (sent !== undefined || offered) this.reload("merge");
     this.#update();
@@ -275,7 +275,7 @@ export class Opening {
       const { generation } = this.text.value;
       this.text.load(loaded, mode);
       this.#acceptsText &&= generation === this.text.value.generation;
-      if (mode === "replace") this.writer.failure = null;
+      if (mode === "replace") this.writer.clearFailures();
       return this.text.state?.offered ? undefined : loaded.revision;
     } catch (error) {
       // A save reports the failure of its own load.
@@ -363,14 +363,16 @@ export class Opening {
     const view = this.#view;
     const mayType = text.state !== undefined && (view.state === "editing" || Boolean(view.allowsTyping));
     this.#acceptsText ||= mayType;
-    const failures = this.#control?.isBusy ? {} : { load: this.#loadFailure, save: writer.failure };
+    const failures = this.#control?.isBusy ? {}
+      : { load: this.#loadFailure, intent: writer.intentFailure, save: writer.failure };
     // If the article has been deleted, no load succeeds, and the user still needs the draft.
     const draft = (text.state || failures.load) && text.beside[0]?.shown || null;
     const bar = this.#hides(view.isBrief) ? { ...view, text: "" } : view;
     const { message, buttons } = openingBar(bar, { ...text.state, draft, mayType }, failures);
+    const error = failures.load?.error ?? failures.save?.error ?? failures.intent?.error ?? null;
     const next = {
       state: view.state, text: text.value.text, generation: text.value.generation, generations: text.value.generations,
-      error: (failures.load ?? failures.save)?.error ?? null, mayType, isUnsaved: text.isUnsaved,
+      error, mayType, isUnsaved: text.isUnsaved,
       needsReview: text.state?.review !== undefined, isSaving: writer.isSaving, message,
       buttons: keptIfEqual(last.buttons, buttons), draft,
       viewers: keptIfEqual(last.viewers, viewersOf(this.#parts.store.state, this.#article)),

@@ -45,10 +45,16 @@ import { AutosaveTimer } from "./autosave-timer.js";
 
 export class Writer {
   /**
-   * The last save that has failed, while that matters.
+   * The last save without an intent that has failed, while that matters.
    * @type {SaveFailure | null}
    */
   failure = null;
+  /**
+   * The same for a save with an intent. It is kept apart, because a later autosave must not hide
+   * that Publish has failed, and must be able to report its own failure.
+   * @type {SaveFailure | null}
+   */
+  intentFailure = null;
   /** @type {{job: SaveJob, answer: Promise<Answer>} | null} */
   #last = null;
   /**
@@ -86,7 +92,7 @@ export class Writer {
     const text = this.#text;
     if (kind === "explicit") {
       text.noteReview();
-      this.failure = null;
+      this.clearFailures();
     }
     /** @type {SaveJob} */
     const job = { kind, intent, mine: text.state?.mine, wasUnsaved: text.isUnsaved, foreignLoads: text.foreignLoads };
@@ -108,6 +114,11 @@ export class Writer {
     return answer;
   }
 
+  clearFailures() {
+    this.failure = null;
+    this.intentFailure = null;
+  }
+
   // MARK: Autosave
 
   get #needsAutosave() {
@@ -122,7 +133,7 @@ export class Writer {
 
   /** Call this after every change of the text or the lock. */
   reconcile() {
-    if (!this.#text.isUnsaved && !this.failure?.hadIntent && !this.#host.isNew()) this.failure = null;
+    if (!this.#text.isUnsaved && !this.#host.isNew()) this.failure = null;
     if (!this.#needsAutosave || this.#last) this.timer.stop();
     else if (this.timer.isDue) this.flush();
     else this.timer.start(Number(this.#host.autosave()));
@@ -234,11 +245,13 @@ export class Writer {
   /** @type {(job: SaveJob, answer: Answer) => Answer} */
   #noteAnswer({ kind, intent }, answer) {
     const { isDone, outcome, text, error } = answer;
-    // A later autosave must not hide that Publish has failed.
-    const keepsFailure = this.failure?.hadIntent || outcome === "needsReview";
-    if (kind === "explicit" || !keepsFailure) {
+    if (kind === "explicit") this.clearFailures();
+    if (kind === "explicit" || outcome !== "needsReview") {
       const needsCause = outcome !== "needsReview" && outcome !== "staleCopy" && !("error" in answer) && this.#host.isEditing();
-      this.failure = isDone ? null : { hadIntent: intent !== undefined, error, cause: needsCause ? text : undefined };
+      const hadIntent = intent !== undefined;
+      const failure = isDone ? null : { hadIntent, error, cause: needsCause ? text : undefined };
+      if (hadIntent) this.intentFailure = failure;
+      else this.failure = failure;
     }
     this.#host.onChange();
     return answer;

@@ -108,6 +108,18 @@ test("a colleague who is online is said to edit a reserved story only while it h
   }
 });
 
+test("the user is said to edit an own reserved story only while it is open or unsaved", () => {
+  const label = (state, ...actions) => {
+    const change = lockChange("allIsWell", { holder: ada, reserved: true, changes: { state } });
+    const byline = actions.reduce(reducer, sliceIn("allIsWell", change));
+    return statusOf({ byline }, article).label;
+  };
+  assert.equal(label("saved"), "You have reserved this article");
+  assert.equal(label("unsaved"), "You are editing, with unsaved changes");
+  const opening = events.editingChanged({ article, status: "held" });
+  assert.equal(label("saved", opening), "You are editing");
+});
+
 test("the notices of a hand-over and of a missed request ask nothing of the holder, and end when they are seen", () => {
   const { holder: by, ...fields } = snapshots.allIsWell.locks[0];
   const lock = { ...fields, holder: ada };

@@ -107,7 +107,7 @@ function ownStatus(state, lock) {
   const hasTurn = isAwaited(state, article) && (isShutOut || !editing);
   const needsText = hasTurn || isShutOut || editing === "stale";
   const request = openRequest(state, article);
-  const label = hasUnsavedChanges(lock) ? t("You are editing, with unsaved changes") : t("You are editing");
+  const label = ownLabel(lock, Boolean(editing) && !isShutOut);
   /** @type {Offer[]} */
   const offers = needsText || !editing ? ["edit"] : [];
   if (hasTurn) offers.push("unwait");
@@ -116,6 +116,12 @@ function ownStatus(state, lock) {
     code: needsText ? "needsText" : "mine", holder, label: hasTurn ? t("It is your turn") : label,
     detail: request?.by ? requestText(request, request.by) : "", offers,
   };
+}
+
+/** @type {(lock: Lock, isOpenHere: boolean) => string} */
+function ownLabel(lock, isOpenHere) {
+  if (hasUnsavedChanges(lock)) return t("You are editing, with unsaved changes");
+  return lock.reserved && !isOpenHere ? t("You have reserved this article") : t("You are editing");
 }
 
 /** @type {(request: NewsroomEvent, asker: Holder) => string} */

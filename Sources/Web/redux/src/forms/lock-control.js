@@ -2,15 +2,15 @@
 // and performs the effects that come back. lock-reducer.js has the rules.
 
 import { lockPath } from "../connection/http.js";
-import { named } from "../store/status.js";
 import { randomID } from "../support/async.js";
 import { causeOf, translatedCause } from "../support/errors.js";
-import { asSentence, t } from "../support/language.js";
+import { asSentence } from "../support/language.js";
 import { readLockFacts } from "./lock-facts.js";
 import { lockReducer } from "./lock-reducer.js";
 import { hasOwnText, initialLockState, selectLockView } from "./lock-state.js";
+import { blockedSaveText, refusalRemark } from "./lock-view.js";
 
-/** @import { ExplainedAnswer as Answer, EditingDetails, Holder } from "../../byline-redux.js" */
+/** @import { ExplainedAnswer as Answer, EditingDetails } from "../../byline-redux.js" */
 /** @import { HTTPClient } from "../connection/http.js" */
 /** @import { StartDetails } from "../locks/article.js" */
 /** @import { Editor } from "../locks/editor.js" */
@@ -63,7 +63,7 @@ export class LockControl {
     // The app may have saved it in another way.
     const isSaved = view.state === "editing" && !hasOwnText(this.#state, facts);
     if (!blockedSave || isSaved) return { ...view, text };
-    const notice = view.state === "editing" ? t("Your text was not sent. Save it again.") : t("Your text was not sent.");
+    const notice = blockedSaveText(view.state === "editing");
     return { ...view, text: `${notice} ${text}`.trim(), isUrgent: true, isBrief: false };
   }
 
@@ -254,19 +254,4 @@ export class LockControl {
       if (!signal.aborted) this.#dispatch({ type: "loadFailed", error });
     }
   }
-}
-
-/** The bar explains these by the lock's state. The daemon's sentence could advise a button that the bar lacks. */
-const refusalsOfLock = ["heldByOther", "unsaved", "cutOff"];
-
-/**
- * What the bar adds to the lock's state about a request that was not carried out.
- * @param {Answer} answer
- */
-function refusalRemark({ isDone, refusal, lock, next, editorText, text }) {
-  if (isDone) return undefined;
-  const claimant = lock?.state === "pending" && !lock.holder.self ? lock.holder : undefined;
-  const successor = refusal === "keptForOther" ? /** @type {Holder} */ (next) : claimant;
-  if (successor) return t("{name} is about to get this article.", named(successor));
-  return refusalsOfLock.includes(String(refusal)) ? undefined : editorText ?? asSentence(translatedCause(text));
 }

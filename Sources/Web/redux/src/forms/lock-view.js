@@ -5,10 +5,11 @@ import { createSelectors } from "../store/selectors.js";
 import {
   absenceText, articleStatus, currentOutage, hasUnsavedChanges, mayBeUnsaved, named, newerSaveText,
 } from "../store/status.js";
-import { messageOf } from "../support/errors.js";
+import { messageOf, translatedCause } from "../support/errors.js";
 import { asSentence, joinSentences, t } from "../support/language.js";
 
 /** @import { ArticleStatus, Handover, Lock, NewsroomEvent, NewsroomState, Offer } from "../../byline-redux.js" */
+/** @import { ExplainedAnswer as Answer, Holder } from "../../byline-redux.js" */
 /** @import { LockPhase } from "./lock-state.js" */
 
 /**
@@ -76,6 +77,25 @@ export function handoverText({ from, state, note }) {
 export function loadFailureText(thrown) {
   const error = messageOf(thrown);
   return error ? asSentence(t("The text could not be loaded: {error}", { error })) : t("The text could not be loaded.");
+}
+
+/** @param {boolean} maySaveNow */
+export const blockedSaveText = (maySaveNow) =>
+  (maySaveNow ? t("Your text was not sent. Save it again.") : t("Your text was not sent."));
+
+/** The bar explains these by the lock's state. The daemon's sentence could advise a button that the bar lacks. */
+const refusalsOfLock = ["heldByOther", "unsaved", "cutOff"];
+
+/**
+ * What the bar adds to the lock's state about a request that was not carried out.
+ * @param {Answer} answer
+ */
+export function refusalRemark({ isDone, refusal, lock, next, editorText, text }) {
+  if (isDone) return undefined;
+  const claimant = lock?.state === "pending" && !lock.holder.self ? lock.holder : undefined;
+  const successor = refusal === "keptForOther" ? /** @type {Holder} */ (next) : claimant;
+  if (successor) return t("{name} is about to get this article.", named(successor));
+  return refusalsOfLock.includes(String(refusal)) ? undefined : editorText ?? asSentence(translatedCause(text));
 }
 
 /** @param {LockPhase} phase */

@@ -447,6 +447,7 @@ export const giveArticle: RequestCreator<{}>;
 /** Declines the oldest request for an article. */
 export const declineRequest: RequestCreator<{ message?: string }>;
 
+/** What your server needs to refuse an outdated save. */
 export interface Permit {
   /** 0 without a lock, which only `serverChecksBase` allows. */
   token: number;
@@ -518,10 +519,13 @@ export interface Locking {
 export class Refused extends Error { status: number; code: string; field?: string }
 
 export interface Options {
+  /** The daemon's address, as `signIn` returns it. By default, it is the page's own origin. */
   url?: string;
+  /** The page's access token, as `signIn` returns it. */
   token?: string | (() => string | Promise<string>);
   /** From `signIn`. */
   lateToken?: Credentials["lateToken"];
+  /** The key of Byline's slice in the app's state; by default `byline`. */
   key?: string;
   /** Selects the emitted actions that this store gets. It replaces the default, which drops Redux's `@@` types. */
   accept?: (action: EmittedAction) => boolean;
@@ -601,6 +605,7 @@ export interface Byline<Root = any> {
    * A save clears the change, unless the editor typed while it ran.
    */
   setUnsaved(article: string, isUnsaved?: boolean): void;
+  /** Connects to the daemon. It throws if the middleware is in no store yet. */
   start(): void;
   /** The daemon releases the client's articles after ten seconds, and the next `start` claims them again. */
   stop(): void;
@@ -608,6 +613,7 @@ export interface Byline<Root = any> {
   /** A store for a page without Redux. `reducers` are those of the page's own slices. */
   createStore(reducers?: Record<string, Reducer<any>>):
     { getState(): any; dispatch(action: any): any; subscribe(subscriber: () => void): () => void };
+  /** Sends a request to the daemon's API with the page's token, and returns the answer's JSON. */
   request(method: string, path: string, body?: unknown): Promise<any>;
   /**
    * The daemon's time in milliseconds since 1970, to about a second. Compare times such as `since` and
@@ -617,6 +623,7 @@ export interface Byline<Root = any> {
 }
 export type HeldAction = (lock: { token: number; claim: string }) => unknown;
 
+/** What the option `save` gets. Send it to your server with the text, without its `signal`. */
 export interface ArticlePermit extends SavePermit {
   /** Byline saves by itself, because a colleague is about to get the article. */
   isYield: boolean;
@@ -625,7 +632,7 @@ export interface ArticlePermit extends SavePermit {
   /** What the app has passed to the article's `save`, such as "publish". */
   intent?: string;
 }
-/** `Text` is any JSON value. */
+/** The options of `useArticle` and `byline.open`, apart from `user`. `Text` is any JSON value. */
 export interface ArticleOptions<Text = unknown, ID = string> {
   /** Gets the current text, past every cache. `signal` aborts when the result is not needed, or after a minute. */
   load(id: ID, signal: AbortSignal): Promise<{ text: Text; revision: Revision }>;
@@ -683,6 +690,7 @@ export interface ArticleDraft<Text = unknown> {
   /** When the user last changed it, as a value of `Date.now()`. */
   at: number;
 }
+/** What a form shows at one moment. `useArticle` returns these fields. */
 export interface ArticleSnapshot<Text = unknown> {
   /** That of `<byline-lock>`, or `reading` with the option `read` and once a new article is created. */
   state: "editing" | "waiting" | "locked" | "lost" | "outdated" | "offline" | "reading";
@@ -694,6 +702,7 @@ export interface ArticleSnapshot<Text = unknown> {
   generations: { readonly [Field in (Text extends object ? keyof Text : string)]?: number };
   /** What `load` or `save` has thrown, for as long as that failure lasts; otherwise null. */
   error: unknown;
+  /** While it is false, make the form's fields read-only. */
   mayType: boolean;
   /** Whether the text differs from the CMS's, or the result of a save is unknown. The order of keys does not count. */
   isUnsaved: boolean;
@@ -702,16 +711,18 @@ export interface ArticleSnapshot<Text = unknown> {
    * the user changes it, or the app calls `save`.
    */
   needsReview: boolean;
+  /** Whether a save that has something to send is running or waiting. */
   isSaving: boolean;
   /** Sentences for the editor, in the language of `<html lang>`; often empty. Always show them, with the buttons. */
   message: string;
+  /** Show a button with each `label`, and pass its `verb` to `press`. */
   buttons: { verb: string; label: string }[];
   /** The newest draft that could not return into the form. Always show it, so that the user can copy from it. */
   draft: ArticleDraft<Text> | null;
   /** The names of the colleagues who read the article. */
   viewers: string[];
 }
-/** The methods need no `this`. */
+/** What `byline.open` returns. The methods need no `this`. */
 export interface OpenArticle<Text = unknown> {
   /** It returns the same object until something changes. */
   getSnapshot(): ArticleSnapshot<Text>;
@@ -792,6 +803,7 @@ export interface BylineClient<Root = any> extends Byline<Root> {
   /** Defines `<byline-lock>` and `<byline-holder>` for this page. Call it before `start`. */
   defineElements(): void;
 }
+/** Creates a client. Add its `reducer` and `middleware` to your store, and then call `start`. */
 export function createByline(options?: Options): BylineClient;
 
 /** With a `token`, `setUpByline` does not sign in. */

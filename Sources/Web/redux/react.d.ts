@@ -13,9 +13,9 @@ import type {
 export function useArticle<Text, ID extends string | number = string>(
   byline: BylineClient, id: ID | null | undefined, options: OpenOptions<Text, ID, string | number | null | undefined>,
 ): ArticleSnapshot<Text> & Pick<OpenArticle<Text>, "setText" | "save" | "revert" | "press">;
-/** `BylineClient.drafts`. Without a user, it is empty. */
+/** The articles that have a draft, as in `BylineClient.drafts`. Without a user, it is empty. */
 export function useDrafts(byline: BylineClient, user: string | number | null | undefined): DraftEntry[];
-/** `statusOf`. The component renders again only when this article's status changes. */
+/** Who has an article. The component renders again only when this article's status changes. */
 export function useStatus(byline: BylineClient, id: string | number): ArticleStatus;
-/** `outageOf`. */
+/** Why the page may not know of a colleague's lock; null while the locks are current. */
 export function useOutage(byline: BylineClient): Outage | null;

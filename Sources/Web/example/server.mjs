@@ -91,7 +91,7 @@ function write(name, value) {
 }
 
 /**
- * The server's check of the manual's integrator/README.md.
+ * The server's check of the manual's integrator/ServerCheck.md.
  * @type {(stored: any, save: any) => boolean}
  */
 function mayStore(stored, { revision, form, sequence }) {

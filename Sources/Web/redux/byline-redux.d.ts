@@ -537,8 +537,8 @@ export interface Options {
    */
   onYield?: (request: { article: string; to: Holder; seconds: number; text: string }) => unknown;
   /**
-   * Says that every route of the server has the check of integrator/README.md. A text whose revision the app has named
-   * is then blocked only if it is known to be outdated, and the editor may choose to save while Byline cannot be
+   * Says that every route of the server has the check of integrator/ServerCheck.md. A text whose revision the app has
+   * named is then blocked only if it is known to be outdated, and the editor may choose to save while Byline cannot be
    * reached. If the editor loses the article and gets it back, `<byline-lock>` also offers to keep the editor's text,
    * unless Byline knows of a newer save. That text keeps its old revision, so the server refuses it if the colleague
    * did save.

@@ -84,7 +84,6 @@ struct ArticleArgument: ParsableArguments {
     @Argument(help: help, completion: .articles)
     var article: String
 
-    func id(in home: HomeOption) throws -> String { try home.articleID(of: article) }
 }
 
 /// An article, and the command to run while it is held or viewed.

@@ -92,7 +92,7 @@ package struct SyncRules {
         directory != folder.root && folder.root.starts(with: directory)
     }
 
-    private func takesDocument(_ verdict: (FilePath) -> SyncVerdict) -> Bool {
+    private func takesDocument(_ verdict: @escaping (FilePath) -> SyncVerdict) -> Bool {
         let isTaken = { (path: String) in verdict(folder.absolute(path)) != .leftOut }
         // An ordinary list takes any new document, and so needs no search.
         if isTaken("sample.md") { return true }

@@ -46,9 +46,13 @@ def hold(machine, article):
     eventually(f"{machine} may save", lambda: machine.check(article) == 0)
 
 
+def goes_on_saving(machine, article):
+    steadily(f"{machine} may still save", lambda: machine.check(article) == 0, SETTLING)
+
+
 def keeps_saving(machine, article):
     hold(machine, article)
-    steadily(f"{machine} may still save", lambda: machine.check(article) == 0, SETTLING)
+    goes_on_saving(machine, article)
 
 
 def is_cut_off(machine, article):

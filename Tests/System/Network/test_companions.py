@@ -5,6 +5,7 @@ import pytest
 from connectivity import (
     SETTLING,
     add_peer,
+    goes_on_saving,
     hold,
     is_cut_off,
     join,
@@ -47,6 +48,50 @@ def test_a_second_user_on_her_machine_does_not_hide_a_pulled_cable(lab, hosts):
     lab("cable", 1, "up")
     eventually("Ada learns of Cy's lock", lambda: ada.check("budget") == 3)
     hold(ada, "ferry")
+
+
+def test_a_user_goes_on_saving_when_the_only_other_member_logs_out_of_the_same_machine(hosts):
+    (ada,) = hosts("Ada")
+    kit.newsroom(ada, bo := SecondLogin("Bo", ada))
+    hold(ada, "budget")
+    bo.stop_daemon()
+    goes_on_saving(ada, "budget")
+
+
+def office_with_container(lab, hosts):
+    """Returns the machines of Ada and Cy, and Bo's container on Ada's machine."""
+    ada, cy, bo = hosts("Ada", "Cy", "Bo")
+    lab("container", bo.number, ada.number)
+    kit.newsroom(ada, cy)
+    ada.sees_network_learned()
+    join(bo, ada)
+    add_peer(bo, "172.17.0.254")
+    kit.meet(ada, cy, bo)
+    return ada, cy, bo
+
+
+def test_a_member_in_a_container_on_the_users_machine_does_not_hide_a_pulled_cable(lab, hosts):
+    ada, cy, _ = office_with_container(lab, hosts)
+    hold(ada, "budget")
+
+    lab("cable", ada.number, "down")
+    eventually("Ada is cut off", lambda: is_cut_off(ada, "budget"), 15)
+    steadily("Ada may not save", lambda: ada.check("budget") != 0, SETTLING)
+
+    lab("cable", ada.number, "up")
+    eventually("Ada hears Cy again", lambda: ada.presence()["Cy"] == "here")
+    hold(ada, "ferry")
+
+
+def test_a_member_in_a_container_and_the_machines_user_go_on_saving_when_the_office_empties(lab, hosts):
+    ada, cy, bo = office_with_container(lab, hosts)
+    hold(ada, "budget")
+    hold(bo, "ferry")
+    cy.sees_holder("ferry", "Bo")
+    lab.shut_down(cy)
+    steadily("both may save", lambda: ada.check("budget") == bo.check("ferry") == 0, SETTLING)
+    bo.stop_daemon()
+    goes_on_saving(ada, "budget")
 
 
 @needs_wireguard

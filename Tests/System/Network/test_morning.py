@@ -45,3 +45,15 @@ def test_a_silent_router_also_identifies_the_office_but_only_with_a_cable(lab):
     ada.start_daemon()
     assert ada.answer("claim", "essay")["lock"]["state"] == "unverified"
     steadily("she may not save", lambda: ada.check("essay") == 6, 10)
+
+
+def test_the_first_editor_saves_without_a_break_while_a_colleague_arrives(lab):
+    ada, grace = lab.office("Ada", "Grace")
+    night(lab)
+    lab.boot(ada)
+    ada.output("claim", "story")
+    ada.sees_check("story", 0, "alone")
+    lab("cable", grace.number, "up")
+    grace.launch_daemon()
+    steadily("Ada may save", lambda: ada.check("story") == 0, 10)
+    ada.sees_check("story", 0, "connected")

@@ -124,8 +124,9 @@ class Lab:
         for number in numbers:
             self[number].ip = f"10.78.0.{number}"
 
-    def move_home(self, number, hub):
-        self("home", number, hub)
+    def move_home(self, number, hub=None):
+        """Without a hub, the tunnel reaches the whole office."""
+        self("home", number, *([hub] if hub else []))
         self[number].ip = f"10.79.0.{number}"
 
     def shut_down(self, host):

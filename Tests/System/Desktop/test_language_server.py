@@ -6,7 +6,7 @@ import time
 import pytest
 from code_editor import Editor
 from harness import STORY, steadily
-from kit import eventually, start
+from kit import NotYet, eventually, start
 
 
 @pytest.mark.parametrize("policy", ["advisory", "quorum"])
@@ -272,3 +272,23 @@ def test_malformed_messages_cost_neither_the_lock_nor_the_text(ada, grace):
     editor.process.terminate()
     grace.sees_free(seconds=8)
     assert ada.kept_text() == b"New First draft.\nend"
+
+
+def test_the_server_holds_100_changed_files_and_leaves_room_for_commands_and_event_streams(ada, grace):
+    editor = Editor(ada)
+    paths = [ada.folder / f"story-{number}.md" for number in range(100)]
+    for editor.path in paths:
+        editor.path.write_text("Text.\n")
+        editor.open().type("New ")
+
+    def has_all():
+        if (count := len(grace.get("locks"))) != len(paths):
+            raise NotYet(f"Grace sees {count} locks")
+        return True
+
+    eventually("all are claimed", has_all, 60)
+    stream = ada.watch()
+    ada.output("edit", "budget", "--", "true")
+    stream.once("released", "budget")
+    editor.quit()
+    eventually("all are released", lambda: not grace.get("locks"), 60)

@@ -119,3 +119,15 @@ def test_a_daemon_whose_home_was_moved_aside_leaves_the_new_homes_files_alone(la
     assert new.status()["name"] == "New"
     new.stop_daemon()
     assert "byline.sock" not in new.execute("ls", new.home)
+
+
+def test_beside_a_frozen_daemon_commands_return_even_when_its_socket_has_no_room_for_them(loopback):
+    (ada,) = loopback.newsroom("Ada")
+    ada.suspend()
+    # Each prompt leaves at least one connection in the socket's backlog, whose length is 256.
+    for _ in range(270):
+        assert ada.output("prompt", timeout=20) == ""
+    commands = [ada.background(*words) for words in (["who"], ["locks"], [])]
+    assert [command.end(60).returncode for command in commands] == [5, 5, 5]
+    ada.resume()
+    eventually("the daemon answers again", lambda: ada.run("locks").returncode == 0)

@@ -1,8 +1,10 @@
-"""Joins that fail."""
+"""Joins that fail, and joins on a crowded network."""
 
 import time
+from pathlib import Path
 
 from background import PROMPTLY
+from harness import steadily
 from kit import PORT, ROOT, eventually
 
 
@@ -74,3 +76,43 @@ def test_a_newcomer_rejects_a_member_that_presents_another_newsroom_or_hides_a_r
         attack.stop()
     linus.start_daemon()
     assert "Grace" not in linus.presence()
+
+
+def crowded_network(lab):
+    """Returns Ada, Linus, a stranger and Ada's code. Other devices have filled the cache of each Avahi."""
+    ada, linus, stranger, devices = lab.up(4, avahi="1,2,3")
+
+    def is_full(host):
+        # The cache has room for about 215 of them, once for each protocol.
+        listed = host.execute("timeout", "30", "avahi-browse", "-cp", "_ipp._tcp")
+        return all(200 < listed.count(f";{protocol};") < 250 for protocol in ("IPv4", "IPv6"))
+
+    def fill():
+        devices.execute("/usr/bin/python3", Path(__file__).with_name("mdns_crowd.py"), "300")
+        return all(map(is_full, (ada, linus, stranger)))
+
+    eventually("the caches are full", fill, 30)
+    ada.output("init", "The Daily Example", "--name", "Ada")
+    ada.start_daemon()
+    return ada, linus, stranger, invite(ada)
+
+
+def test_a_newcomer_joins_with_a_code_although_other_devices_have_filled_avahis_cache(lab):
+    ada, linus, _, code = crowded_network(lab)
+    linus.output("join", code, "--name", "Linus", "--timeout", "15s")
+    assert ada.status()["members"] == 2
+
+
+def test_on_a_crowded_network_another_newsroom_neither_ends_the_search_nor_changes_its_message(lab):
+    ada, linus, stranger, code = crowded_network(lab)
+    ada.stop_daemon()
+    without = refusal(linus, code, "--timeout", "5s")
+    stranger.output("init", "The Weekly Sample", "--name", "Ken")
+    stranger.start_daemon()
+    assert refusal(linus, code, "--timeout", "5s") == without
+
+    joining = linus.background("join", code, "--name", "Linus", "--timeout", "25s")
+    steadily("the search goes on", lambda: joining.is_running, 5)
+    ada.start_daemon()
+    assert joining.end(30).returncode == 0
+    assert (ada.status()["members"], stranger.status()["members"]) == (2, 1)

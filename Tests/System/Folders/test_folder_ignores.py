@@ -1,4 +1,4 @@
-"""Byline reads `.stignore` as the real Syncthing does. Set BYLINE_SEED to generate other lists."""
+"""Byline keeps private what the real Syncthing and git ignore. Set BYLINE_SEED to generate other lists."""
 
 import http.client
 import json
@@ -17,8 +17,10 @@ from kit import NotYet, eventually, start
 from syncthing import SYNCTHING_WITHOUT_PEERS
 from tools import needs
 
-pytestmark = needs("vim", "syncthing", SYNCTHING_2)
-both_versions = pytest.mark.parametrize("program", ["syncthing", SYNCTHING_2], ids=["debian", "newer"])
+pytestmark = needs("vim", "git", "syncthing")
+both_versions = pytest.mark.parametrize(
+    "program", ["syncthing", pytest.param(SYNCTHING_2, marks=needs(SYNCTHING_2))], ids=["debian", "newer"]
+)
 
 FIRST_SEED = int(os.environ.get("BYLINE_SEED", 1))
 DIRECTORIES = ["drafts", "Drafts", "sport", "a", "b", "old news", "Köln"]
@@ -136,11 +138,15 @@ class Sample:
         return missed + [f"{self.lines}: {path} is private, but {verb}" for path in certain & found - carried]
 
 
-def make_folder(root, texts):
-    (root / ".stfolder").mkdir(parents=True)
-    for path, text in {".byline": f"{root.name}\n", **texts}.items():
+def write_files(root, texts):
+    for path, text in texts.items():
         (root / path).parent.mkdir(parents=True, exist_ok=True)
         (root / path).write_text(text)
+
+
+def make_folder(root, texts):
+    (root / ".stfolder").mkdir(parents=True)
+    write_files(root, {".byline": f"{root.name}\n", **texts})
 
 
 @pytest.fixture
@@ -173,9 +179,9 @@ def open_in_vim(desk, files):
     return vim
 
 
-def claim_by_opening(desk, samples):
-    """Opens all files in Vim, closes them again, and returns the articles that the watcher had claimed."""
-    programs = [open_in_vim(desk, [sample.root / path for path in sample.paths]) for sample in samples]
+def claim_by_opening(desk, groups):
+    """Opens each group of files in a Vim, closes them, and returns the articles that the watcher claimed."""
+    programs = [open_in_vim(desk, files) for files in groups]
     # The watcher claims in passes, in any order. It claims the second of these files after a whole pass.
     for name in ("first.md", "second.md"):
         (desk.folder / name).write_text("Text.\n")
@@ -202,9 +208,10 @@ def test_the_files_that_syncthing_shares_are_claimed_and_listed_and_the_others_a
     assert len(accepted) >= 11, "only a doubtful list may be refused"
 
     listed = watch(desk, [desk.folder, *(one.root for one in accepted)])
-    # Each open file takes one of the daemon's 128 event streams.
-    claimed = claim_by_opening(desk, accepted[:5]) | claim_by_opening(desk, accepted[5:10])
-    claimed |= claim_by_opening(desk, accepted[10:])
+    # Each open file takes one of the daemon's sessions, whose number is limited.
+    groups = [[one.root / path for path in one.paths] for one in accepted]
+    claimed = claim_by_opening(desk, groups[:5]) | claim_by_opening(desk, groups[5:10])
+    claimed |= claim_by_opening(desk, groups[10:])
     faults = []
     for one in accepted:
         faults += one.faults("listed", listed, carried[one]) + one.faults("claimed", claimed, carried[one])
@@ -236,3 +243,98 @@ def test_a_version_of_a_file_that_syncthing_leaves_out_is_not_restored_to_a_shar
     present = [str(file.relative_to(root)) for file in root.rglob("*.md")]
     assert syncthing.carried(root, present) == {"story.md", public.name}
     assert {file.parent for file in private} == {Path(desk.environment["HOME"])}
+
+
+def make_stories(desk, names):
+    """Returns the folder Stories. Its parent is free to become a tool's root."""
+    folder = desk.scratch / "Documents/Stories"
+    write_files(folder, {".byline": "Stories\n", **dict.fromkeys(names, "Text.\n")})
+    return folder
+
+
+def listed_and_claimed(desk, folder, names):
+    """Returns those of the files that the watcher lists, and those that it claims when Vim opens them."""
+    listed = watch(desk, [desk.folder, folder])
+    claimed = claim_by_opening(desk, [[folder / name for name in names]])
+    return [[name for name in names if f"Stories/{name}" in articles] for articles in (listed, claimed)]
+
+
+@pytest.mark.parametrize("rules, names, carried, public", [
+    ("sources.md !/Stories/ *", ["story.md", "sources.md"], ["story.md"], ["story.md"]),
+    ("sources.md", ["sources.md"], [], []),
+    # Syncthing takes none of the documents, so they must travel in another way.
+    ("Stories/", ["story.md", "sources.md"], [], ["story.md", "sources.md"]),
+], ids=["only this folder", "only a private document", "not this folder"])
+def test_a_list_above_the_folder_counts_unless_syncthing_takes_nothing(desk, rules, names, carried, public):
+    folder = make_stories(desk, names)
+    root = folder.parent
+    (root / ".stfolder").mkdir()
+    (root / ".stignore").write_text("\n".join(rules.split()))
+    shared = Syncthing(desk, "syncthing", [root]).carried(root, [f"Stories/{name}" for name in names])
+    assert shared == {f"Stories/{name}" for name in carried}
+    assert listed_and_claimed(desk, folder, names) == [public, public]
+
+
+def test_the_ignore_rules_of_a_new_git_repository_count_before_its_first_commit(desk):
+    names = ["story.md", "sources.md"]
+    folder = make_stories(desk, names)
+    (folder / ".gitignore").write_text("sources.md\n")
+    desk.execute("git", "init", "--quiet", folder)
+    assert listed_and_claimed(desk, folder, names) == [["story.md"], ["story.md"]]
+
+
+@pytest.mark.parametrize("archived", [0, 20_000], ids=["small", "large"])
+@pytest.mark.parametrize("tool", ["syncthing", "git"])
+def test_a_folder_that_travels_by_rsync_gets_locks_in_a_home_whose_backup_omits_it(desk, tool, archived):
+    names = ["story.md", "sport/derby.md"]
+    folder = make_stories(desk, names)
+    write_files(folder, {f"archive/{number % 100}/{number}.md": "" for number in range(archived)})
+    home = folder.parent
+    (home / "letter.md").write_text("Text.\n")
+    if tool == "git":
+        (home / ".gitignore").write_text("*\n!/letter.md\n")
+        desk.shell(f"cd {home}; git init --quiet; git add letter.md")
+    else:
+        (home / ".stfolder").mkdir()
+        (home / ".stignore").write_text("!/letter.md\n*\n")
+        assert Syncthing(desk, tool, [home]).carried(home, ["letter.md", "Stories/story.md"]) == {"letter.md"}
+    _, claimed = listed_and_claimed(desk, folder, names)
+    assert claimed == names
+
+
+@pytest.mark.parametrize("is_claimed", [False, True], ids=["free", "claimed"])
+def test_the_versions_of_a_private_draft_do_not_follow_it_among_the_shared_articles(desk, is_claimed):
+    root = desk.scratch / "Synced"
+    make_folder(root, {".stignore": "/drafts\n", "drafts/mayor.md": "", "desk/ferry.md": ""})
+    watch(desk, [root])
+    syncthing = Syncthing(desk, "syncthing", [root])
+
+    def save(path, text):
+        desk.output("edit", root / path, "--", "sh", "-c", 'echo "$0" >"$1"', text, root / path)
+
+    def restore_all(path):
+        """Returns the text of each restored version by its path."""
+        result = desk.run("versions", f"Synced/{path}", "--json")
+        revisions = {one["revision"] for one in json.loads(result.stdout)} if result.returncode == 0 else ()
+        files = [Path(desk.byline("restore", f"Synced/{path}", one)["path"]) for one in revisions]
+        return {file: file.read_text() for file in files}
+
+    secret = "Mia Holm of the mayor's office says so."
+    for text in (secret, "A source says so."):
+        save("drafts/mayor.md", text)
+    save("desk/ferry.md", "The ferry is late.")
+    if is_claimed:
+        desk.output("claim", root / "drafts/mayor.md")
+    (root / "drafts/mayor.md").rename(root / "mayor.md")
+    (root / "desk/ferry.md").rename(root / "ferry.md")
+
+    # Versions follow the ordinary move, which was the later one.
+    ordinary = eventually("the ferry's versions follow it", lambda: restore_all("ferry.md"))
+    assert {file.parent for file in ordinary} == {root}
+    if is_claimed:
+        eventually("the lock follows the draft", lambda: desk.lock("Synced/mayor.md"))
+    restore_all("mayor.md")
+    present = [str(file.relative_to(root)) for file in root.rglob("*.md")]
+    assert not [path for path in syncthing.carried(root, present) if secret in (root / path).read_text()]
+    (private,) = [file for file, text in restore_all("drafts/mayor.md").items() if secret in text]
+    assert private.parent == Path(desk.environment["HOME"])

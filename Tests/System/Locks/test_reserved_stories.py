@@ -90,7 +90,8 @@ def test_the_last_editor_in_the_office_is_warned_that_no_colleague_knows_of_a_re
     for one, other in ((ada, laptop), (laptop, ada)):
         one.output("devices", "--add", other.device)
     ada.output("seats", "enable")
-    CurlGuest.add(ada, "Mia", grace)
+    CurlGuest.add(ada, "Mia", grace).watch()
+    eventually("Mia is connected", lambda: ada.presence()["Mia"] == "here")
     early = ada.run("claim", "early", "--reserve")
     assert "It stays yours" in early.stdout and not early.stderr, early
     grace.stop_daemon()
@@ -102,6 +103,23 @@ def test_the_last_editor_in_the_office_is_warned_that_no_colleague_knows_of_a_re
         assert risk in result.stderr and "stays yours" not in result.stdout, result
     for command in ("claim", "release"):
         assert not ada.byline(command, "ferry").get("warning")
+
+
+def test_a_connected_always_on_member_spares_the_last_editor_the_warning_about_a_reservation(lab):
+    ada, grace, hub = lab.up(3)
+    lab.found("Ada", "Grace")
+    ada.start_daemon()
+    hub.output("join", ada.byline("invite")["code"], "--name", "Hub", "--agent", "--peer", ada.address())
+    for host in (grace, hub):
+        host.start_daemon()
+    lab.meet()
+    grace.stop_daemon()
+    sees_gone(ada, "Grace")
+    assert not ada.byline("claim", "derby", "--reserve").get("warning")
+
+    hub.stop_daemon()
+    sees_gone(ada, "Hub")
+    assert ada.byline("claim", "ferry", "--reserve")["warning"]
 
 
 def test_the_only_editor_of_a_newsroom_reserves_and_releases_without_a_warning(lab):

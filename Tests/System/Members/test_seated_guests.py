@@ -1,11 +1,14 @@
 """Guests are members, and their gateway follows its host."""
 
 import os
+import re
 import signal
 
 import pytest
 from curl_guest import CurlGuest
+from harness import STORY, steadily
 from kit import eventually
+from tabs import on_lock
 
 
 @pytest.fixture
@@ -94,6 +97,32 @@ def test_a_non_admin_host_needs_a_code_to_add_a_guest_and_guests_are_cut_off_wit
     assert list(ada.presence()) == ["Ada"]
     eventually("she is signed out", lambda: mia.claim("other").status == 401)
     assert states(grace) == ["removed"]
+
+
+def test_a_file_that_a_guest_gets_from_a_colleague_lasts_until_it_is_released(hosts):
+    ada, grace, machine = hosts
+    ada.furnish().watch_folder()
+    ada.output("seats", "enable")
+    mia = CurlGuest.add(ada, "Mia", machine)
+    mia.watch()
+    for article in (STORY, "derby"):
+        grace.output("claim", article)
+        ada.sees("Grace", article=article)
+    grace.output("give", STORY, "Mia")
+    assert mia.send("POST", "/v1/" + on_lock("derby", "take"), {"confirmed": True}).status == 200
+    for article in (STORY, "derby"):
+        grace.sees("Mia", article=article)
+
+    # A page opens both articles, and closes them.
+    page = machine.begin(*mia.curl("/v1/sessions"), "--no-buffer", "--json", "{}")
+    session = eventually("the page has a session", lambda: re.search('"session":"(.+?)"', page.stdout))[1]
+    for article in (STORY, "derby"):
+        assert mia.send("POST", "/v1/" + on_lock(article, "claim"), {"session": session}).status == 200
+    assert mia.send("DELETE", f"/v1/sessions/{session}").status == 200
+    grace.sees_free("derby")
+    steadily("the file stays with Mia", lambda: grace.holder(STORY) == "Mia", 3)
+    assert mia.send("POST", "/v1/" + on_lock(STORY, "release")).status == 200
+    grace.sees_free(STORY)
 
 
 def test_under_quorum_there_are_no_seats(lab):

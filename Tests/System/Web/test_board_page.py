@@ -147,6 +147,28 @@ def test_a_cut_off_machine_says_so_and_that_its_locks_are_not_confirmed(lab, pag
     page.until("it is sure again", lambda: not is_offline() and state().startswith("since"), 15)
 
 
+def test_confirming_a_lock_that_was_taken_over_does_not_make_it_last(lab):
+    ada, grace = lab.office("Ada", "Grace")
+    claim(grace, "story")
+    ada.sees_holder("story", "Grace")
+    ada.output("take", "story", "--yes")
+    ada.sees_stored("story")
+    # Grace leaves after Ada, and so could have taken the story back.
+    for host in (ada, grace):
+        lab.shut_down(host)
+    lab.boot(ada)
+    eventually("Ada is alone", lambda: ada.status()["connectivity"] == "alone", 25)
+    assert ada.lock("story")["state"] == "unverified"
+
+    page = Board.at(ada, board_link(ada))
+    page.shows(f"{row('story')} [data-verb=confirm]")
+    page.click(f"{row('story')} [data-verb=confirm]")
+    page.submit()
+    assert ada.sees("Ada", article="story")["untilOpened"]
+    ada.output("edit", "story", "--", "true")
+    ada.sees_free("story")
+
+
 def test_ten_visible_windows_share_one_event_stream_and_each_can_claim(lab, page):
     def has_heard():
         return "Grace claimed story." in page.events() and page.shows_live_board()

@@ -1,3 +1,4 @@
+import Foundation
 import SystemPackage
 import TestSupport
 import Testing
@@ -13,13 +14,14 @@ import Testing
     func `a bridge is internal unless one of its ports leads to hardware`(
         name: String, ports: [String], isInternal: Bool
     ) throws {
-        let scratch = try Scratch()
-        try scratch.sh(
-            """
-            mkdir -p br0/bridge veth0 eth0/device bond0 vlan7
+        let root = NSTemporaryDirectory() + "byline-interfaces-\(UUID())"
+        defer { try? FileManager.default.removeItem(atPath: root) }
+        let script = """
+            mkdir "$0"; cd "$0"; mkdir -p br0/bridge veth0 eth0/device bond0 vlan7
             ln -s ../eth0 bond0/lower_eth0; ln -s ../bond0 vlan7/lower_bond0
-            """)
-        for port in ports { try scratch.sh("ln -s ../\(port) br0/lower_\(port)") }
-        #expect(Reach.isBridgeWithoutHardware(name, in: scratch.root) == isInternal)
+            for port; do ln -s "../$port" "br0/lower_$port"; done
+            """
+        try Command.run(["sh", "-ec", script, root] + ports)
+        #expect(Reach.isBridgeWithoutHardware(name, in: FilePath(root)) == isInternal)
     }
 }

@@ -24,11 +24,11 @@ final class ProgramProbe {
 
     /// Nil unless a running program of this user on this machine has made the marker.
     init?(
-        _ seen: SeenMarker, at markerPath: String, id: Int, in folder: Folder,
-        _ context: WatchContext
+        _ seen: SeenMarker, at markerPath: String, id: Int, in folder: Folder, user: LocalUser,
+        processes: ProcessTable = ProcessTable()
     ) {
         guard let marker = seen.marker, let document = seen.document, marker.author != .planted,
-            let process = Self.process(of: seen, at: markerPath, in: folder, context)
+            let process = Self.process(of: seen, at: markerPath, in: folder, user: user, processes)
         else { return nil }
         self.id = id
         program = marker.program
@@ -36,7 +36,7 @@ final class ProgramProbe {
         self.process = process
         originalPath = document
         readsMarker = marker.wasRead
-        let open = context.processes.openFiles(of: process)
+        let open = processes.openFiles(of: process)
         bypassesWatch = open.misspells(PathText.split(document).directory, in: folder)
         if program.rules.opensDocument {
             openFile = open.file(movedFrom: folder.absolute(document).string)
@@ -129,10 +129,10 @@ final class ProgramProbe {
     }
 
     private static func process(
-        of seen: SeenMarker, at markerPath: String, in folder: Folder, _ context: WatchContext
+        of seen: SeenMarker, at markerPath: String, in folder: Folder, user: LocalUser,
+        _ table: ProcessTable
     ) -> LocalProcess? {
         guard let marker = seen.marker, let document = seen.document else { return nil }
-        let (user, table) = (context.user, context.processes)
         if marker.author == .editor, let host = marker.host, !user.isOn(host: host) {
             return seen.processUnderFormerName(in: folder, user: user)
         }

@@ -1,3 +1,4 @@
+internal import BylineClient
 internal import DocumentIO
 internal import DocumentNames
 internal import Documents

@@ -222,7 +222,9 @@ final class WatchedFolder {
             lastSearch[path] = context.now
             probeCount = probeCount + 1
             guard let document = seen.document,
-                let probe = ProgramProbe(seen, at: path, id: probeCount, in: folder, context)
+                let probe = ProgramProbe(
+                    seen, at: path, id: probeCount, in: folder, user: context.user,
+                    processes: context.processes)
             else { continue }
             guard !context.services.notes.isRegistered(probe.process) else {
                 reporters[path] = probe.process

@@ -30,11 +30,11 @@ import Testing
         #expect(ada.maySave(article))
     }
 
-    /// Returns the number of checks in half a minute that permit a save, out of 150.
-    private func permitsAfterGraceLeaves() -> Int {
+    /// Returns whether Ada may save, every 200 ms for half a minute. A machine counts as connected
+    /// for 5 s after it was last heard, which is well within the grace period of its locks.
+    private func permitsAfterGraceLeaves() -> [Bool] {
         cluster.stop(1)
-        cluster.run(.milliseconds(100))
-        return (0..<150).count { _ in
+        return (0..<150).map { _ in
             cluster.run(.milliseconds(200))
             return ada.maySave(article)
         }
@@ -42,7 +42,7 @@ import Testing
 
     @Test func `a remote colleague's goodbye permits no save until the colleague returns`() {
         startApart()
-        #expect(permitsAfterGraceLeaves() == 0)
+        #expect(!permitsAfterGraceLeaves().dropFirst(26).contains(true))
         cluster.start(1)
         cluster.run(.seconds(10))
         #expect(ada.maySave(article))
@@ -55,7 +55,8 @@ import Testing
         ada.host.trustsKnownNetworks = trustsNetworks
         startApart()
         ada.ask(.setNetwork(try #require(cluster.simulation.network(of: ada.host)), isKnown: true))
-        #expect(permitsAfterGraceLeaves() == (trustsNetworks ? 150 : 0))
+        let permits = permitsAfterGraceLeaves().dropFirst(trustsNetworks ? 0 : 26)
+        #expect(permits.allSatisfy { $0 == trustsNetworks })
     }
 
     @Test func `meeting a colleague on an earlier network does not count`() {
@@ -68,6 +69,6 @@ import Testing
         ada.dispatch(.networkChanged)
         cluster.run(.seconds(20))
         #expect(ada.maySave(article))
-        #expect(permitsAfterGraceLeaves() == 0)
+        #expect(!permitsAfterGraceLeaves().dropFirst(26).contains(true))
     }
 }

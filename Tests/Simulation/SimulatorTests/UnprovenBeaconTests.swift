@@ -31,6 +31,16 @@ import Testing
         #expect(cy.lock(article)?.claim.member == cy.member)
     }
 
+    @Test func `the beacons of a member who is gone keep the lock, but do not bring it back`() {
+        cluster.partition([0], [1, 2])
+        cluster.run(.seconds(25))
+        #expect(cy.lock(article)?.condition == .orphaned)
+        cluster.cut([(1, 0), (2, 0)])
+        cluster.run(.seconds(3))
+        #expect(cy.lock(article)?.condition == .held)
+        #expect(cy.state.peers[cluster[0].member]?.status == .gone)
+    }
+
     @Test func `the lock is orphaned in the usual time once the beacons stop`() {
         cluster.cutPower(0)
         cluster.run(.seconds(18))

@@ -15,6 +15,8 @@ final class SavePermission: Checker {
         var isElsewhere = true
         /// Whether it has heard a machine on its own network since that network last changed.
         var hasNeighbour = false
+        /// The networks whose gateways answered the last survey.
+        var networks: [NetworkID] = []
         /// When the gateway of a known network last answered.
         var gatewayAnswered: Instant?
         /// When the conditions for being alone last held.
@@ -71,11 +73,13 @@ final class SavePermission: Checker {
         case .networkChanged, .cardsChanged([]):
             runs[host.index]?.isElsewhere = true
             runs[host.index]?.hasNeighbour = false
+            runs[host.index]?.networks = []
             runs[host.index]?.gatewayAnswered = nil
         case .networkSurveyed(let survey):
             // `AloneEvidence` checks how networks become known.
             let known = process.state.peers.knownNetworks
             let isKnown = survey.gateways.contains { known.contains($0.network) }
+            runs[host.index]?.networks = survey.gateways.map(\.network)
             runs[host.index]?.gatewayAnswered = isKnown ? now : nil
         default: break
         }
@@ -137,7 +141,8 @@ final class SavePermission: Checker {
             !peers.contains(where: { $0?.status == .here })
         else { return false }
         // Behind a tunnel, it would not hear a colleague who returns after the tunnel has failed.
-        let isInOffice = run.hasNeighbour || run.gatewayAnswered != nil
+        let isInOffice =
+            run.hasNeighbour || run.networks.contains(where: state.peers.knownNetworks.contains)
         if isInOffice, !run.isElsewhere, peers.allSatisfy({ $0?.goneSince != nil }) { return true }
         return run.gatewayAnswered.map { now - $0 <= Self.margin } ?? false
     }

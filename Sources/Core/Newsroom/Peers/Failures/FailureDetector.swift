@@ -87,8 +87,13 @@ public struct FailureDetector: Hashable, Sendable {
         return .unproven
     }
 
-    mutating func recordUnprovenBeacon(of other: MemberID, at heard: Moment) {
-        watch.update(other) { $0.unprovenAt = max($0.unprovenAt, heard) }
+    /// A member that is gone stays gone, because the beacon may be a replay. Its grace period
+    /// begins anew, because it may also be working behind a cut that has healed in one direction.
+    mutating func recordUnprovenBeacon(of other: MemberID, at heard: Moment, _ roster: Roster) {
+        watch.update(other) { peer in
+            peer.unprovenAt = max(peer.unprovenAt, heard)
+            peer.goneSince = peer.goneSince.map { max($0, heard + roster.goneAfter) }
+        }
     }
 
     /// Logs a beacon from another instance of this key for echoes. Returns its earliest signing

@@ -79,7 +79,7 @@ extension FailureDetector {
 
     /// Returns whether a colleague's beacon that proves nothing has arrived since `oldest`.
     func hasUnprovenColleague(since oldest: Moment) -> Bool {
-        peers.contains { $0.value.unprovenAt >= oldest && isColleague($0.key) }  // order-free: any
+        peers.contains { $0.value.unprovenAt >= oldest && isColleague($0.key) }
     }
 
     /// Returns whether a sync with a member shows that this node is up to date, and whether hearing

@@ -40,7 +40,9 @@ extension PeerLayer {
         case .unproven:
             // The beacon may be a replay, so dial the member: a link can prove it alive.
             node.drop(.unprovenBeacon)
-            if !beacon.isGoodbye { detector.recordUnprovenBeacon(of: beacon.member, at: heard) }
+            if !beacon.isGoodbye {
+                detector.recordUnprovenBeacon(of: beacon.member, at: heard, roster)
+            }
             redial(beacon.member, &out)
             return .nothing(isNews: false)
         case .newRun(let signed):

@@ -47,13 +47,14 @@ import Testing
 
     @Test func `sessions have their own limit, and a link knows when it has met it`() async throws {
         var pace = StreamLimits()
-        (pace.sessions, pace.streams) = (2, 1)
+        pace.sessions = 2
+        pace.streams = 1
         let (ada, _) = try await TestOffice.pair()
         try await ada.serve(pace: pace) { server async throws in
             let links = (0..<2).map { _ in SessionLink(client: server.client) }
             for link in links { await link.waitUntilOpen(for: .generous) }
             let refused = SessionLink(client: server.client)
-            while !refused.isOverLimit { try await Task.sleep(for: .milliseconds(5)) }
+            try await eventually("it is refused", within: .generous) { refused.isOverLimit }
             var events = try await server.client.events().makeAsyncIterator()
             #expect(try await events.next()?.name == .snapshot)
             #expect(links.allSatisfy { $0.connection != nil && !$0.isOverLimit })

@@ -183,7 +183,7 @@ import Testing
         for line in ["release regatta.md", "give regatta.md Ada"] {
             let said = try await run(line, on: grace)
             #expect(
-                said.status == 64 && said.errors.contains("\(regatta) (which you hold)"), "\(said)")
+                said.status == 3 && said.errors.contains("\(regatta) (which you hold)"), "\(said)")
         }
     }
 

@@ -109,7 +109,8 @@ async function follow(progress) {
   if (founded) return showSheet(founded);
   const hasFailedToLeave = membership && problem;
   if (hasNewsroom && !hasFailedToLeave) return finish();
-  showWelcome();
+  // A join by digits has left the form already, and returns to it only if it fails.
+  if (!isJoining || form("starting").hidden) showWelcome();
   showMemberControls(progress);
   element("to-founding").hidden = isJoining;
   complain("welcome", problem?.text ?? "");
@@ -129,7 +130,8 @@ async function joinNearby(door) {
   form("welcome").ariaBusy = "true";
   complain("welcome", "");
   try {
-    if (!(await visit(door, checkedName(name.value), () => show("pairing", "#digits")))) return showWelcome();
+    const [showDigits, showJoining] = [() => show("pairing", "#digits"), () => showProgress(t("Joining…"))];
+    if (!(await visit(door, checkedName(name.value), showDigits, showJoining))) return showWelcome();
     const progress = await request("/v1/setup");
     // The join can be over before `follow` has seen it.
     if (progress.membership?.colleagues) sessionStorage.setItem("first", "true");
@@ -150,12 +152,17 @@ function showSheet({ name, recovery }) {
   show("recovery", "button");
 }
 
-/** Goes on to the board, or says why Byline does not start. */
-async function finish() {
-  show("starting");
-  setText(element("starting-title"), t("Starting Byline…"));
+/** @param {string} title */
+function showProgress(title) {
+  setText(element("starting-title"), title);
   element("findings").replaceChildren();
   element("again").hidden = true;
+  show("starting", "h1");
+}
+
+/** Goes on to the board, or says why Byline does not start. */
+async function finish() {
+  showProgress(t("Starting Byline…"));
   try {
     const { url } = await request("/v1/setup/finish", {});
     location.replace(sessionStorage.getItem("first") ? `${url}&first` : url);

@@ -14,19 +14,23 @@ import * as words from "./words.js";
  * @param {Door} chosen
  * @param {string} name hers
  * @param {() => void} showStep
+ * @param {() => void} showJoining called as soon as the user has confirmed
  * @returns {Promise<boolean>}
  */
-export async function visit(chosen, name, showStep) {
+export async function visit(chosen, name, showStep, showJoining) {
   // A closed tab would otherwise keep the door busy for two minutes.
   const leave = () => request("/v1/setup/visit/leave", {}, { keepalive: true }).catch(() => {});
   addEventListener("pagehide", leave);
   const isConfirmed = await compare(chosen, name, showStep).finally(() => removeEventListener("pagehide", leave));
-  if (isConfirmed) await step("confirm");
+  if (isConfirmed) {
+    showJoining();
+    await step("confirm");
+  }
   await leave();
   return isConfirmed;
 }
 
-/** @type {typeof visit} */
+/** @type {(chosen: Door, name: string, showStep: () => void) => Promise<boolean>} */
 async function compare(chosen, name, showStep) {
   element("matched").hidden = true;
   const cancelled = pressed("unmatched", false);

@@ -6,7 +6,7 @@ import * as words from "./words.js";
 
 /** @import { Handover, Waiter } from "../redux/byline-redux.js" */
 /** @import { Facts } from "./rows.js" */
-/** @import { Board, Conflict, ListedLock, Marker, Person } from "./state.js" */
+/** @import { Board, Conflict, ListedLock, Marker, Past, Person } from "./state.js" */
 
 /** A file that was written later than this after a tenure has another author. */
 export const saveSlack = 60_000;
@@ -40,9 +40,18 @@ export function freeState({ article, outside, past, modified }, board) {
   const values = { name: words.holder(past?.by), when: words.at(moment) };
   const isOwn = words.isReader(past?.by);
   if (!modified) return isOwn ? t("you had it {when}", values) : t("{name} had it {when}", values);
-  const isKnown = past?.isSaved && Date.parse(modified) < Date.parse(past.at) + saveSlack;
-  if (!isKnown) return t("changed {when}", values);
-  return isOwn ? t("you saved it {when}", values) : t("{name} saved it {when}", values);
+  const isKnown = past?.changes?.state === "saved" && Date.parse(modified) < Date.parse(past.at) + saveSlack;
+  return isKnown ? savedState(past) : t("changed {when}", values);
+}
+
+/**
+ * The local file's time is not that of the save, because the file may have been synced later, or not yet.
+ * @param {Past} past
+ */
+function savedState({ by, changes }) {
+  const values = { name: words.holder(by), when: changes?.since && words.at(changes.since) };
+  if (words.isReader(by)) return values.when ? t("you saved it {when}", values) : t("you saved it");
+  return values.when ? t("{name} saved it {when}", values) : t("{name} saved it", values);
 }
 
 /** @type {(article: string, board: Board) => Person[]} */

@@ -26,7 +26,10 @@ import { Newsroom } from "./newsroom.js";
  * @property {Conflict[]} [conflicts]
  */
 /** @typedef {{colleagues: {editor: string, device: string}[], guests: string[]}} Uninvited */
-/** @typedef {{title?: string | null, desk?: string | null, by: Holder, at: string, isSaved: boolean}} Past */
+/**
+ * @typedef {{title?: string | null, desk?: string | null, by: Holder, at: string,
+ *   changes?: {state: string, since?: string} | null}} Past `changes` is the state of the holder's text at the end
+ */
 /**
  * @typedef {object} Page
  * @property {string} query
@@ -161,14 +164,11 @@ const byEnd = (one, other) => endOf(one) - endOf(other);
 /** @type {(tenure: any) => [string, Past]} */
 const pastOfTenure = ({ article, title, desk, holder, since, end }) => [
   article,
-  { title, desk, by: holder, at: end?.at ?? since, isSaved: end?.handover?.state === "saved" },
+  { title, desk, by: holder, at: end?.at ?? since, changes: end?.handover },
 ];
 
 /** @type {(lock: Lock, at: string) => [string, Past]} */
-const pastOfLock = ({ article, title, desk, holder, changes }, at) => [
-  article,
-  { title, desk, by: holder, at, isSaved: changes?.state === "saved" },
-];
+const pastOfLock = ({ article, title, desk, holder, changes }, at) => [article, { title, desk, by: holder, at, changes }];
 
 const newsroom = new Newsroom();
 /** @type {{state: NewsroomState | null, room: any}} */

@@ -40,6 +40,8 @@ export interface Changes {
 export interface Handover {
   from: Holder;
   state: Changes["state"] | "unknown";
+  /** When that state began, such as the time of the last save. */
+  since?: string;
   revision?: string;
   note?: string;
   text: string;

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ada, board, folder, grace, linus, load, local, lock } from "./support.mjs";
 
-const { existingArticle, hasRowForConflict, historyStart, learnFile, selectRows, withRealName } =
-  await load(["rows.js", "words.js"]);
+const { existingArticle, hasRowForConflict, historyStart, learnFile, pageReducer, selectRows, withRealName } =
+  await load(["rows.js", "state.js", "words.js"]);
 const forGuest = await load("rows.js", { isSeat: true });
 
 const lead = "Articles/lead.md";
@@ -98,11 +98,31 @@ test("the whole name of an unknown file leads to its earlier versions", () => {
   assert.equal(forGuest.selectRows(board({ ...one, query: "ferry.odt" })).deleted, undefined);
 });
 
-test("a change long after the last holder's save is not attributed to her", () => {
-  const past = new Map([[lead, { by: grace, at: local("14:00"), isSaved: true }]]);
-  const state = (time) => row({ past, folders: [folder([file(lead, time)])] }).state;
-  assert.equal(state("14:00:30"), "Grace saved it at 14:00");
-  assert.equal(state("14:02"), "changed at 14:02");
+/** The state of a file that was modified at that time, and whose lock ended at 14:00. */
+function stateAfterRelease(modified, changes, holder = grace) {
+  const at = local("14:00");
+  const [fromHistory, fromLock] = [
+    { type: "board/historyLoaded", payload: [{ article: lead, holder, end: { at, handover: changes } }] },
+    { type: "board/locksEnded", payload: { locks: [lock(lead, holder, { changes })], at } },
+  ].map((action) => row({ past: pageReducer(undefined, action).past, folders: [folder([file(lead, modified)])] }).state);
+  assert.equal(fromHistory, fromLock);
+  return fromLock;
+}
+
+test("a free file's row shows the time of the holder's save, and not that of the local file", () => {
+  const saved = { state: "saved", since: local("13:40") };
+  for (const modified of ["09:00", "14:00:30"]) assert.equal(stateAfterRelease(modified, saved), "Grace saved it at 13:40");
+  assert.equal(stateAfterRelease("09:00", saved, ada), "you saved it at 13:40");
+});
+
+test("a save whose time is unknown is shown without a time", () => {
+  const states = [grace, ada].map((holder) => stateAfterRelease("09:00", { state: "saved" }, holder));
+  assert.deepEqual(states, ["Grace saved it", "you saved it"]);
+});
+
+test("a change is not attributed to a holder who did not save, or who released the file long before", () => {
+  assert.equal(stateAfterRelease("13:40", { state: "unchanged", since: local("13:00") }), "changed at 13:40");
+  assert.equal(stateAfterRelease("14:02", { state: "saved", since: local("13:40") }), "changed at 14:02");
 });
 
 test("a colleague's row says what she is doing", () => {

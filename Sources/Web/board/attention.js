@@ -49,12 +49,19 @@ const secondsUntil = (until) => Math.max(0, Math.ceil((until - Date.now()) / 100
 const requestKey = (article, member) => `request\n${article}\n${member}`;
 
 /**
- * Whether a request has ended with a promise: its time has not run out, and its asker stays in line.
- * @type {(question: Board["questions"][number], board: Board) => boolean}
+ * Says what the user has promised, if a request has ended before its time while its asker stays in line.
+ * @type {(question: Board["questions"][number], board: Board) => string | undefined}
  */
-function isAnswered({ article, by, until }, { locks }) {
-  const line = locks.find((lock) => lock.article === article && lock.holder.self)?.line ?? [];
-  return Date.now() < (until ?? Infinity) && line.some(({ who }) => who.member === by?.member);
+function promiseText({ article, by, until }, { locks }) {
+  const line = locks.find((lock) => lock.article === article && lock.holder.self)?.line;
+  const waiter = line?.find(({ who }) => who.member === by?.member);
+  if (!waiter || Date.now() >= (until ?? Infinity)) return undefined;
+  const values = { name: words.holder(by) };
+  const minutes = Math.round((Date.parse(waiter.expectedAt ?? "") - now()) / 60_000);
+  return minutes > 0
+    ? tn("You told {name} that you need {count} more minute.", "You told {name} that you need {count} more minutes.",
+        minutes, values)
+    : t("You told {name} that you need more time.", values);
 }
 
 /**
@@ -90,10 +97,7 @@ export function requestCard(question, board) {
       ? t("{name} would like {article}. “{message}”", { ...asSubject, message })
       : t("{name} would like {article}.", asSubject),
     advice: requestAdvice(question, lock, secondsUntil(until ?? 0)),
-    ended: (present) =>
-      isAnswered(question, present)
-        ? t("You have answered {name}'s request for {article}.", names)
-        : t("{name}'s request for {article} has ended.", asSubject),
+    ended: (present) => promiseText(question, present) ?? t("{name}'s request for {article} has ended.", asSubject),
     choices: [
       { label: t("Give"), verb: "give", style: "primary", run: isGuestFile(lock, board) ? giveFile : give },
       { label: t("In 10 min"), verb: "later", run: () => answer({ answer: "later", seconds: 600 }) },

@@ -1,5 +1,6 @@
 // What a row says about its article: a list of short facts, each of which is a message.
 
+import { now } from "./clock.js";
 import { t, tc, tn } from "./language.js";
 import { hasTyped, isWorkingOn } from "./state.js";
 import * as words from "./words.js";
@@ -103,6 +104,7 @@ export function lockState(lock, board) {
     ...(lock.holder.self && lock.handover ? handoverFacts(lock.handover) : []),
     placeInLine(lock.line),
     others.length > 0 && tn("{names} is waiting", "{names} are waiting", others.length, { names: words.list(others) }),
+    ...promises(lock),
     viewers.length > 0 && readingState(viewers),
   ]
     .filter(Boolean)
@@ -136,6 +138,20 @@ function placeInLine(line) {
   if (place < 0) return "";
   if (line[place].asks) return t("you asked");
   return place === 0 ? t("you are next") : t("you are number {number} in line", { number: place + 1 });
+}
+
+/**
+ * The times by which the holder has promised to finish, until they have passed.
+ * @param {ListedLock} lock
+ */
+function promises({ holder, line }) {
+  return line.map(({ who, expectedAt }) => {
+    if (!expectedAt || Date.parse(expectedAt) <= now()) return "";
+    const time = words.time(expectedAt);
+    return words.isReader(holder)
+      ? t("you told {name} that you would finish by {time}", { name: words.holder(who), time })
+      : t("{name} expects to finish by {time}", { name: words.holder(holder), time });
+  });
 }
 
 /** @param {ListedLock} lock */

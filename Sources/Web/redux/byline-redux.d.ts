@@ -103,6 +103,8 @@ export interface Waiter {
   message?: string;
   /** When the request arrived. Only the holder gets it. */
   askedAt?: string;
+  /** When the holder expects to finish, after the answer `later`. Only the holder and the asker get it. */
+  expectedAt?: string;
 }
 /** What happens to an article if its holder does not answer a request for it. */
 export type AskOutlook = "kept" | "keptWhileUnsaved" | "passesIfIdle" | "passes" | string;
@@ -185,8 +187,8 @@ export interface NewsroomState {
   /** By article. */
   line: Entities<{ article: string; waiters: Waiter[] }>;
   /**
-   * By `notice`. Show each one's `editorText`. Not all are warnings: `given` says that a colleague has handed an
-   * article to the user, and `missed` that a request for one went unanswered. Both end by themselves.
+   * By `notice`. Show each one's `editorText`. Not all are warnings: `given` says that an article has reached the
+   * user, by a hand-over or after a wait, and `missed` that a request for one went unanswered. Both end by themselves.
    */
   notices: Entities<NewsroomEvent>;
   /** `until` is a value of `Date.now()`. */

@@ -69,11 +69,13 @@ test("a gift and a missed request are notes, and not alarms", () => {
   assert.deepEqual(cards({ notices }).map(({ kind }) => kind), ["note", "note", "alarm"]);
 });
 
-test("a request that she has answered with a promise says so", () => {
+test("a request that the user has answered with a promise says what was promised", () => {
   const ending = (line, until) =>
     requestCard({ article: "lead", by: grace, until }, board()).ended(board({ locks: [lock("lead", ada, { line })] }));
   const [waiting, later, earlier] = [[{ who: grace, asks: false }], Date.now() + 1000, Date.now() - 1000];
-  assert.equal(ending(waiting, later), "You have answered Grace's request for lead.");
+  assert.equal(ending(waiting, later), "You told Grace that you need more time.");
+  const promised = [{ ...waiting[0], expectedAt: local("15:19:59") }];
+  assert.equal(ending(promised, later), "You told Grace that you need 20 more minutes.");
   for (const text of [ending([], later), ending(waiting, earlier)]) assert.equal(text, "Grace's request for lead has ended.");
 });
 

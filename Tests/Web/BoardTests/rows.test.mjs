@@ -152,6 +152,16 @@ test("a reader who waits sees her place, and can leave the line", () => {
   assert.equal(verbs[0], "unwait");
 });
 
+test("the holder and the asker both see the promised time, until it has passed", () => {
+  const states = (time) => [[grace, ada], [ada, grace]].map(([holder, who]) =>
+    row({ locks: [lock("budget", holder, { line: [{ who, expectedAt: local(time) }] })] }).state);
+  assert.deepEqual(states("15:20"), [
+    "Grace, since 14:03; you are next; Grace expects to finish by 15:20",
+    "since 14:03; Grace is waiting; you told Grace that you would finish by 15:20",
+  ]);
+  assert.deepEqual(states("14:59"), ["Grace, since 14:03; you are next", "since 14:03; Grace is waiting"]);
+});
+
 test("an own pending claim can be withdrawn, and does not hide the holder", () => {
   const { person, verbs } = row({ locks: [lock(lead, grace), lock(lead, ada, { state: "pending" })] });
   assert.deepEqual([person, verbs[0]], [grace, "withdraw"]);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ada, arrival, article, lockChange, pendingClaim, sliceIn, snapshots } from "../../Support/Situations/snapshots.mjs";
-import { board, load, selectors } from "./support.mjs";
+import { board, load, local, selectors } from "./support.mjs";
 
 const { selectBoard, selectRows } = await load(["rows.js", "state.js"]);
 
@@ -71,6 +71,15 @@ test("a loss offers Take back only until she has held the article again", () => 
   const regained = [{ event: "taken", article, lock: { ...lock, holder: ada } }, { event: "released", article }];
   const deadlines = (...events) => boardIn("allIsWell", loss, ...events).notices.map(({ undoUntil }) => undoUntil);
   assert.deepEqual([deadlines(), deadlines(...regained)], [[lock.since], [undefined]]);
+});
+
+test("a promised time reaches the row with a change of the queue, or of the lock's details", () => {
+  const waiting = (fields) => ({ ...snapshots.allIsWell.locks[0], line: [{ who: ada, ...fields }] });
+  const promised = waiting({ expectedAt: local("15:20") });
+  for (const event of [{ event: "line", article, lock: promised }, { event: "refreshed", locks: [promised] }]) {
+    const shown = boardIn("allIsWell", { event: "line", article, lock: waiting() }, event);
+    assertRow(shown, /; Grace expects to finish by 15:20$/, ["unwait", "ask", "take"]);
+  }
 });
 
 test("a removed machine does not offer to claim a free article", () => {

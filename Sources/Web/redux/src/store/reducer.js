@@ -1,8 +1,9 @@
 // The newsroom's state, folded from the daemon's events.
 
+import { isEqualJSON } from "../support/json.js";
 import { events, signals } from "./actions.js";
 
-/** @import { Entities, Holder, Lock, Member, NewsroomEvent, NewsroomState } from "../../byline-redux.js" */
+/** @import { Entities, Holder, Lock, Member, NewsroomEvent, NewsroomState, Waiter } from "../../byline-redux.js" */
 
 /** @type {Entities<any>} */
 export const noEntities = { ids: [], entities: {} };
@@ -54,6 +55,12 @@ function omit(item, field) {
 // Each fact is stored once: the waiters in `line`, and who edits and has saved what in `locks`.
 const withoutLine = (/** @type {Lock} */ lock) => omit(lock, "line");
 const withoutEditing = (/** @type {Member} */ member) => omit(omit(member, "editing"), "changes");
+
+/** @type {(lines: NewsroomState["line"], article: string, waiters: Waiter[]) => NewsroomState["line"]} */
+function withWaiters(lines, article, waiters) {
+  if (waiters.length === 0) return removeEntity(lines, article);
+  return isEqualJSON(findEntity(lines, article)?.waiters, waiters) ? lines : putEntity(lines, article, { article, waiters });
+}
 
 /** These events carry the article's lock, or none if the article is free. */
 const lockEvents = new Set(["claimed", "released", "taken", "offered", "given", "orphaned",
@@ -121,7 +128,9 @@ function applyEvent(state, event, now) {
   for (const lock of event.locks ?? []) {
     const name = lock.state === "pending" ? "pending" : "locks";
     const key = name === "pending" ? memberKey(lock.article, lock.holder) : lock.article;
-    if (findEntity(next[name], key)) next[name] = putEntity(next[name], key, withoutLine(lock));
+    if (!findEntity(next[name], key)) continue;
+    next[name] = putEntity(next[name], key, withoutLine(lock));
+    if (name === "locks" && lock.line) next.line = withWaiters(next.line, key, lock.line);
   }
   if (event.notice) next.notices = putEntity(next.notices, event.notice, event);
   if (event.notices) next.notices = event.notices.reduce(removeEntity, next.notices);
@@ -145,10 +154,7 @@ function applyArticleEvent(next, article, event, now) {
   next.locks = lock ? putEntity(next.locks, article, withoutLine(lock)) : removeEntity(next.locks, article);
   if (lock) next.pending = removeEntity(next.pending, memberKey(article, lock.holder));
   const waiters = event.line ?? lock?.line;
-  if (waiters) {
-    next.line = waiters.length
-      ? putEntity(next.line, article, { article, waiters }) : removeEntity(next.line, article);
-  }
+  if (waiters) next.line = withWaiters(next.line, article, waiters);
   if (event.event === "asked" && by) {
     const until = event.seconds === undefined ? null : now + event.seconds * 1000;
     next.questions = putEntity(next.questions, memberKey(article, by), { ...event, until });

@@ -165,7 +165,7 @@ export function noticeCards(board, dispatch) {
   const notices = board.notices
     .filter((notice) => !isListed(notice) && !isOutdated(notice))
     .map((notice) => {
-      const see = () => request("/v1/notices/seen", { notices: [notice.notice] });
+      const see = () => seeNotice(notice, board, dispatch);
       const undo = {
         label: t("Take back"),
         verb: "undo",
@@ -178,6 +178,19 @@ export function noticeCards(board, dispatch) {
   if (isSeat) return [...notices, ...board.alerts.map((alert) => guestAlertCard(alert, dispatch))];
   const alerts = board.alerts.filter((alert) => !isCovered(alert, board));
   return [...notices, ...alerts.map((alert) => alertCard(alert, dispatch))];
+}
+
+/**
+ * The daemon repeats a hand-over that has a note as an alert, which would get its own card once the notice has ended.
+ * @type {(notice: NewsroomEvent, board: Board, dispatch: Dispatch) => Promise<unknown>}
+ */
+function seeNotice({ notice, article, editorText }, board, dispatch) {
+  const alerts = board.alerts
+    .filter((one) => one.event === "fileNote" && one.article === article && one.editorText === editorText)
+    .map(({ alert }) => alert);
+  if (isSeat || alerts.length === 0) return request("/v1/notices/seen", { notices: [notice] });
+  dispatch("board/alertsSeen", alerts);
+  return request("/v1/notices/seen", { notices: [notice], alerts });
 }
 
 /**

@@ -23,7 +23,7 @@ import { t, translatePage } from "./language.js";
 import { Links } from "./links.js";
 import { Loader, foldersPeriod } from "./loading.js";
 import { openMerge } from "./merge.js";
-import { eventText, isRecovery } from "./messages.js";
+import { eventText, isRecovery, needsToast } from "./messages.js";
 import { loadUninvited } from "./moves.js";
 import { News } from "./news.js";
 import { askToNotify, notify, notifyOnce } from "./notifications.js";
@@ -155,9 +155,7 @@ class Page {
     // The status announces a loss of protection itself.
     if (isRepeated || !event.editorText || event.event === "unprotected") return;
     const voice = urgentEvents.includes(event.event) || isRecovery(event) ? urgently : politely;
-    // A notice has a card, and comes again whenever the page is loaded.
-    const needsToast = ["given", "joined", "yield"].includes(event.event) && !event.notice;
-    if (needsToast) say(eventText(event), "good", voice);
+    if (needsToast(event)) say(eventText(event), "good", voice);
     else voice.speak(eventText(event));
   }
 

@@ -67,6 +67,12 @@ export const isTakeover = ({ event, reason }) => event === "lost" && reason === 
  */
 export const isRecovery = ({ event, by, member }) => event === "promoted" && !by && !member?.self;
 
+/**
+ * A notice needs none, because it has a card, and comes again whenever the page is loaded.
+ * @type {(event: NewsroomEvent) => boolean}
+ */
+export const needsToast = ({ event, notice }) => ["given", "joined", "yield"].includes(event) && !notice;
+
 /** @param {NewsroomEvent} event */
 export function eventText(event) {
   const { article = "", editorText, text } = event;

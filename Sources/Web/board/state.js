@@ -115,6 +115,8 @@ export function pageReducer(page = initialPage(), { type, payload, meta }) {
         hostProtection: payload.protection ?? null,
         openedKinds: payload.openedKinds ?? null,
       };
+    case "board/alertsSeen":
+      return { ...page, alerts: page.alerts.filter(({ alert }) => !payload.includes(alert)) };
     case "board/foldersOutdated":
       return { ...page, folderRefreshes: page.folderRefreshes + 1 };
     case "board/hostFailed":

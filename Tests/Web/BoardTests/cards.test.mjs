@@ -11,7 +11,7 @@ globalThis.window = globalThis;
 globalThis.addEventListener = () => {};
 globalThis.matchMedia = () => new EventTarget();
 
-const { noticeCards, pageReducer, requestCard, tourCard } = await load(["attention.js", "state.js"]);
+const { needsToast, noticeCards, pageReducer, requestCard, tourCard } = await load(["attention.js", "messages.js", "state.js"]);
 const forGuest = await load("state.js", { isSeat: true });
 
 const lead = "Articles/lead.md";
@@ -63,7 +63,7 @@ test("the answer “later” has a card only while its author holds the article"
   assert.deepEqual([shown(lock(lead, grace)), shown(lock(lead, ada)), shown()], [["In 10 min."], [], []]);
 });
 
-test("a gift and a missed request are notes, and not alarms", () => {
+test("a hand-over and a missed request are notes, and not alarms", () => {
   const notices = ["given", "missed", "lost"]
     .map((event) => ({ event, article: lead, editorText: "Text." }));
   assert.deepEqual(cards({ notices }).map(({ kind }) => kind), ["note", "note", "alarm"]);
@@ -93,6 +93,32 @@ test("the card of a hand-over shows the daemon's text, which says that a story i
   const editorText = "Grace gave you derby. It is reserved until you release it.";
   const notices = [{ event: "given", article: "derby", by: grace, notice: "n", editorText }];
   assert.deepEqual(headlines({ notices, locks: [lock("derby", ada, { reserved: true })] }), [editorText]);
+});
+
+test("an article that arrives after a wait has a card if that is a notice, and otherwise a toast", () => {
+  const turn = { event: "given", article: "derby", by: null, editorText: "You waited for derby, and it is your turn." };
+  const notice = { ...turn, notice: "n" };
+  assert.deepEqual(cards({ notices: [notice] }).map(({ kind, headline }) => [kind, headline]), [["note", turn.editorText]]);
+  assert.deepEqual([notice, turn].map(needsToast), [false, true]);
+});
+
+test("the notice of an article's arrival replaces the holder's earlier promise", () => {
+  const notices = [
+    { event: "answered", answer: "later", article: lead, by: grace, editorText: "In 10 min." },
+    { event: "given", article: lead, by: null, editorText: "It is your turn." },
+  ];
+  assert.deepEqual(headlines({ notices, locks: [lock(lead, ada)] }), ["It is your turn."]);
+});
+
+test("the alert that repeats a hand-over with a note has no card, neither beside the notice nor after OK", async () => {
+  const editorText = "Grace handed lead.md over to you. Grace left a note.";
+  const notices = [{ event: "given", article: lead, by: grace, notice: "n", editorText }];
+  const [repeated, other] = [alert(1, "fileNote", { editorText }), alert(2, "fileNote")];
+  let page = { alerts: [repeated, other] };
+  const shown = noticeCards(board({ notices, ...page }), (type, payload) => { page = pageReducer(page, { type, payload }); });
+  assert.deepEqual(shown.map(({ headline }) => headline), [editorText]);
+  assert.deepEqual(await requestsOf(shown[0].choices[0].run), [["/v1/notices/seen", { notices: ["n"], alerts: [1] }]]);
+  assert.deepEqual(page.alerts, [other]);
 });
 
 test("the tour says to close an article only if that ends its lock", () => {

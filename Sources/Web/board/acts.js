@@ -9,6 +9,7 @@ import { t, tc } from "./language.js";
 import { hasTyped, isWorkingOn } from "./state.js";
 import { openMerge } from "./merge.js";
 import { answerText } from "./messages.js";
+import { isOffline } from "./newsroom.js";
 import { openVersions } from "./texts.js";
 import { attempt, say } from "./toast.js";
 import * as words from "./words.js";
@@ -107,7 +108,10 @@ export class Acts {
           return new Sheet(t("Keep {article}", { article: name })).fill(
             [
               paragraph(
-                t("No colleague is in, and one may have taken it after you left. Check that you have the latest text."),
+                t(
+                  "No colleague is online, and one of them may have claimed it while you were offline. " +
+                    "Check that you have the latest version.",
+                ),
               ),
             ],
             // Without `untilOpened`, this claim would make the lock last until it is released.
@@ -117,7 +121,7 @@ export class Acts {
           return mustAsk ? release() : withChanges(lock, {}, () => send(article, "release"));
         case "leaveNote":
           return release(
-            field(t("Note for whoever has it next"), "note"),
+            field(t("Note for the next holder"), "note"),
             !row.isFile && !mustAsk && field(t("Revision that you saved (optional)"), "revision"),
           );
         case "ask":
@@ -163,7 +167,7 @@ export class Acts {
         one.member,
         line.includes(one.member) ? t("{name} (waiting)", { name: words.subject(one) }) : words.subject(one),
       ]);
-    if (options.length === 0) return sheet.fill([paragraph(t("No colleague is connected. Release it instead."))]);
+    if (options.length === 0) return sheet.fill([paragraph(t("No colleague is online. Release it instead."))]);
     return sheet.fill(
       [
         isGuestFile(lock, this.#board())
@@ -195,14 +199,14 @@ export class Acts {
     const values = { name: words.subject(lock.holder), time: words.time(lock.since) };
     const isHere = this.#board().statusOf(lock.article).code === "editing";
     const atWork = hasTyped(lock)
-      ? t("{name} has had it since {time}, and is working now.", values)
-      : t("{name} has had it since {time}, and has it open now.", values);
+      ? t("{name} has held it since {time}, and is working now.", values)
+      : t("{name} has held it since {time}, and has it open now.", values);
     const about = [
-      isWorkingOn(lock, this.#board()) ? atWork : t("{name} has had it since {time}.", values),
+      isWorkingOn(lock, this.#board()) ? atWork : t("{name} has held it since {time}.", values),
       lock.reserved && t("{name} has reserved it.", values),
       words.isUnsaved(lock) &&
         (isHere ? t("{name} gets 5 seconds to save first.", values) : t("Unsaved changes would stay on that machine.")),
-      isHere ? t("{name} is told at once.", values) : t("{name} is told on returning.", values),
+      isHere ? t("{name} gets a notice at once.", values) : t("{name} gets a notice when that machine is online again.", values),
     ];
     const reasonField = field(t("Reason (optional)"), "reason");
     /** @type {(reason: string, offline: boolean) => Promise<void>} */
@@ -210,9 +214,11 @@ export class Acts {
       send(lock.article, "take", { reason, from: lock.holder.member, confirmed: true, offline });
     const warn = () => {
       const warning = [
-        t("{name} cannot be reached, and may still be editing.", values),
+        isOffline(this.#board().daemon)
+          ? `${t("You are offline.")} ${t("{name} may still be editing.", values)}`
+          : t("{name} is offline, but may still be editing.", values),
         words.isUnsaved(lock) && t("Unsaved changes would stay on that machine."),
-        t("Take this article anyway? If you both edit it, there will be two texts."),
+        t("Take this article anyway? If you both edit it, there will be a conflict."),
       ];
       sheet.fill(
         [paragraph(warning.filter(Boolean).join(" ")), reasonField],

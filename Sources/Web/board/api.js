@@ -17,7 +17,10 @@ const newLinkAdvice = isSeat
 export const usedLink = `${t("This link has been used, or has expired.")} ${newLinkAdvice}`;
 
 export const unreachable = isSeat
-  ? t("Byline cannot be reached. Its machine may be off, or you are not on the office's network.")
+  ? t(
+      "Byline cannot be reached. The machine that hosts your guest account may be offline. " +
+        "Also check that you are on the office's network.",
+    )
   : `${t("Byline is not running.")} ${signInAdvice}`;
 
 /** @typedef {{token?: string | null, signal?: AbortSignal, keepalive?: boolean}} Options */

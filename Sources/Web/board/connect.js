@@ -57,7 +57,7 @@ async function askEditor(site) {
       (error) => showFailure(site, error),
     );
   showGate(
-    t("May {site} see who has which article, and take and release articles in your name?", { site: site.origin }),
+    t("May {site} see who holds which article, and claim and release articles in your name?", { site: site.origin }),
     button(t("Connect"), connect, { class: "primary", "data-verb": "connect" }),
     backButton(site, t("Not now")),
   );

@@ -80,8 +80,8 @@ function folderText({ path, mode, state, unnamed, fileCount }) {
   if (unnamed) return t("{path}: its file .byline is missing, empty or damaged", { path });
   if (state === "unavailable") return t("{path}: not found", { path });
   return mode === "share"
-    ? tn("{path}: a share with {count} file", "{path}: a share with {count} files", fileCount, { path })
-    : tn("{path}: a copy with {count} file", "{path}: a copy with {count} files", fileCount, { path });
+    ? tn("{path}: a network share with {count} file", "{path}: a network share with {count} files", fileCount, { path })
+    : tn("{path}: a synced folder with {count} file", "{path}: a synced folder with {count} files", fileCount, { path });
 }
 
 /** @param {Folder} first */

@@ -29,7 +29,7 @@ function articleText({ event, article = "", lock, to, line = [] }) {
     case "restored":
       return isOwn ? t("{article} is yours.", values) : t("{name} is back with {article}.", values);
     case "orphaned":
-      return t("{article} is held by {name}, who is not connected.", { ...values, name: words.holder(who) });
+      return t("{article} is held by {name}, who is offline.", { ...values, name: words.holder(who) });
     case "released":
       return t("{article} is free.", values);
     case "pending":
@@ -56,8 +56,8 @@ function articleText({ event, article = "", lock, to, line = [] }) {
 function memberText({ event, member, presence }) {
   const name = words.subject(member ?? presence?.[0]);
   return {
-    memberHere: t("{name} is here.", { name }),
-    memberGone: t("{name} is gone.", { name }),
+    memberHere: t("{name} is online.", { name }),
+    memberGone: t("{name} is offline.", { name }),
     left: t("{name} has left the newsroom.", { name }),
     removed: t("{name} is removed.", { name }),
     promoted: t("{name} is an admin now.", { name }),

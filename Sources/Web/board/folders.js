@@ -15,7 +15,7 @@ import * as words from "./words.js";
 /** @import { Board, Dispatch, Folder } from "./state.js" */
 
 const extensionAdvice = t(
-  "LibreOffice lacks Byline's extension. With it, LibreOffice shows who has an article, saves " +
+  "LibreOffice lacks Byline's extension. With it, LibreOffice shows who holds an article, saves " +
     "for you at a hand-over, and follows a colleague's saves. Ask for the package byline-libreoffice.",
 );
 
@@ -41,7 +41,7 @@ export async function setDeclined(name, declined, dispatch) {
   dispatch("board/foldersLoaded", await request("/v1/folders/declined", { name, declined }));
   if (declined)
     say(t("Byline does not protect {folder} on this machine. You can undo that under Details.", { folder: name }));
-  else say(t("Byline asks for {folder} again.", { folder: name }));
+  else say(t("Byline will ask you where {folder} is.", { folder: name }));
 }
 
 export class FolderChooser {
@@ -179,7 +179,7 @@ export function openRemoval({ name, path }) {
         label: t("Remove"),
         style: "danger",
         run: () =>
-          request("/v1/machine/folders/remove", { path }).then(() => say(t("The folder is no longer watched."))),
+          request("/v1/machine/folders/remove", { path }).then(() => say(t("Byline no longer protects this folder."))),
       },
     ],
   );

@@ -66,7 +66,7 @@ export function openSignOut({ locks }) {
     [
       own.length > 0 &&
         paragraph(
-          t("You still have {articles}. Signing out releases nothing.", { articles: words.list(own) }),
+          t("You still hold {articles}. You keep your locks when you sign out.", { articles: words.list(own) }),
           "finding",
         ),
       paragraph(t("You need a new link to sign in with this browser again.")),

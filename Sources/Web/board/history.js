@@ -50,8 +50,8 @@ export class History {
     const lines = newest.map((past) => make("li", { text: tenureText(past) }));
     const more = tenures.length - newest.length;
     if (more > 0) {
-      const text = tn("{count} earlier one. Choose a day to see it.",
-        "{count} earlier ones. Choose a day to see them.", more);
+      const text = tn("{count} earlier entry. Choose a day to see it.",
+        "{count} earlier entries. Choose a day to see them.", more);
       lines.push(make("li", { text }));
     }
     if (lines.length === 0) lines.push(make("li", { text: t("No previous holders.") }));

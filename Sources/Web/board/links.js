@@ -25,10 +25,12 @@ const looks = {
   link: { symbol: "T", term: "TCP", meaning: t("directly, over a TCP link; multicast does not arrive") },
   relay: { symbol: "R", term: tc("network path", "relayed"), meaning: t("only through other members") },
   unheard: {
-    symbol: "X", term: tc("network path", "not heard"), meaning: t("nothing arrives, but it is not known to be gone"),
+    symbol: "X", term: tc("network path", "not heard"),
+    meaning: t("nothing arrives, but that member is not known to be offline"),
   },
   gone: {
-    symbol: "–", term: tc("network path", "gone"), meaning: t("nothing arrives, and this machine sees it as gone"),
+    symbol: "–", term: tc("network path", "offline"),
+    meaning: t("nothing arrives, and this machine sees that member as offline"),
   },
   unknown: {
     symbol: "?", term: tc("network path", "unknown"), meaning: t("the member of that row has not reported it"),

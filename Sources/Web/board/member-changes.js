@@ -65,7 +65,7 @@ function removalFacts({ member, role }, { members }) {
   const articles = members.find((one) => one.member === member)?.editing ?? [];
   const guests = members.filter(({ host }) => host === member).map(({ editor }) => editor);
   return [
-    articles.length > 0 && t("Released at once: {articles}.", { articles: words.someArticles(articles) }),
+    articles.length > 0 && t("This releases {articles} at once.", { articles: words.someArticles(articles) }),
     guests.length > 0 && t("The guests on that machine are removed too: {names}.", { names: words.list(guests) }),
     role === "admin" && t("This admin's unused invitations end."),
   ].filter(Boolean);

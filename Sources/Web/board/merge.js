@@ -35,9 +35,9 @@ const ownSide = {
 
 /** @type {(side: number) => SideTexts} */
 const unnamedSide = (side) => ({
-  name: side === 0 ? tc("label", "the file") : tc("label", "the other text"),
-  title: side === 0 ? t("The file's changes") : t("The other text's changes"),
-  dismissal: t("To keep the file as it is, without the other text's changes:"),
+  name: side === 0 ? tc("label", "the file") : tc("label", "the other version"),
+  title: side === 0 ? t("The file's changes") : t("The other version's changes"),
+  dismissal: t("To keep the file as it is, without the other version's changes:"),
 });
 
 /** @type {(name: string) => SideTexts} */
@@ -123,7 +123,7 @@ function resultView(result, sides) {
       text.append(make("h3", { text: partNames[one.part] ?? one.part, class: !isChangedPart && "distant" }));
     if (isChangedPart && !one.excerpt && (previous?.excerpt ?? true)) text.append(paragraph("[…]", "gap faint"));
     if (one.close && !previous?.close)
-      text.append(paragraph(t("Both made changes here. Read them together."), "close hint"));
+      text.append(paragraph(t("Both versions have changes here. Read them together."), "close hint"));
     text.append(paragraphView(one, sides));
   });
   const showAll = t("Show the whole text");
@@ -156,8 +156,8 @@ function proposalView({ changes, result }, sides) {
 function refusalView({ changes, overlaps, reason }, sides) {
   const passages = overlaps.map((passage) => words.quoted(passage.replace(/\.$/, "")));
   const verdict = passages.length
-    ? t("Both texts changed {passages}. Choose between them in LibreOffice.", { passages: words.list(passages) })
-    : `${t("The texts cannot be merged: {reason}.", { reason })} ${t("Compare them in LibreOffice.")}`;
+    ? t("Both versions changed {passages}. Choose between them in LibreOffice.", { passages: words.list(passages) })
+    : `${t("The versions cannot be merged: {reason}.", { reason })} ${t("Compare them in LibreOffice.")}`;
   return [
     paragraph(verdict),
     ...changes.map((one, side) => sideView(sides[side], changesView(one, t("No words changed.")))),
@@ -170,7 +170,7 @@ function refusalView({ changes, overlaps, reason }, sides) {
  */
 export function openMerge({ article, name }, board) {
   const sheet = new Sheet(t("Merge {article}", { article: name }), { isWide: true });
-  return sheet.load(t("Comparing the texts…"), async () => {
+  return sheet.load(t("Comparing the versions…"), async () => {
     const report = await onDocument(article, "merge");
     const { mergeable, holder, text, revision } = report;
     /** @type {Action} */
@@ -186,15 +186,15 @@ export function openMerge({ article, name }, board) {
       label: t("Use this text"),
       async run() {
         const result = await onDocument(article, "merge", { text, revision });
-        if (!result.merged) throw new Error(t("The texts cannot be merged: {reason}.", { reason: result.reason }));
-        say(t("{article} has both sets of changes. Byline has kept the earlier texts.", { article: name }));
+        if (!result.merged) throw new Error(t("The versions cannot be merged: {reason}.", { reason: result.reason }));
+        say(t("{article} has both sets of changes. Byline has kept the earlier versions.", { article: name }));
       },
     };
     const confirmResolution = () =>
       sheet.fill(
         [
           paragraph(
-            t("{article} stays as it is, without the changes of the other text. No file is deleted.", {
+            t("{article} stays as it is, without the changes of the other version. No file is deleted.", {
               article: name,
             }),
           ),
@@ -212,7 +212,7 @@ export function openMerge({ article, name }, board) {
       [
         ...(mergeable ? proposalView(report, sides) : refusalView(report, sides)),
         holder
-          ? paragraph(t("{name} has it now, so you can only look.", { name: words.subject(holder) }), "finding")
+          ? paragraph(t("{name} holds it now, so you can only read it.", { name: words.subject(holder) }), "finding")
           : dismissal,
       ],
       mergeable && !holder ? [compare, accept] : [compare],

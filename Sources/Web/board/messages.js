@@ -92,7 +92,7 @@ export function editorSentences(event) {
     return t("The conflict in {article} is resolved.", { article: words.articleName(article) });
   if (event.event !== "revisionForked" || saves?.length !== 2) return words.withRealName(editorText, article);
   return t(
-    "You saved {article} {when} and {name} {otherWhen}, both from the same text. " +
+    "You saved {article} {when}, and {name} saved it {otherWhen}. You both started from the same version. " +
       "Compare the two, because one may lack the other's changes.",
     {
       article: words.articleName(article),
@@ -148,15 +148,15 @@ const versionReasons = {
   opened: t("as you opened it"),
   saved: t("as you saved it"),
   replaced: t("before it was replaced or deleted"),
-  unsaved: t("your unsaved text"),
-  conflicting: t("written over the holder's text"),
+  unsaved: t("your unsaved changes"),
+  conflicting: t("saved over the holder's version"),
   written: t("as it was saved in this folder"),
 };
 
 /** @param {Version} version */
 export function versionText({ reason, author, own, merged }) {
-  if (own) return merged ? t("two texts merged by you") : t("your text in a conflict");
-  if (!author) return merged ? t("two texts merged") : (versionReasons[reason] ?? "");
+  if (own) return merged ? t("two versions merged by you") : t("your version in a conflict");
+  if (!author) return merged ? t("two versions merged") : (versionReasons[reason] ?? "");
   const name = words.author(author);
-  return merged ? t("two texts merged by {name}", { name }) : t("{name}'s text in a conflict", { name });
+  return merged ? t("two versions merged by {name}", { name }) : t("{name}'s version in a conflict", { name });
 }

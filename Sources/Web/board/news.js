@@ -2,7 +2,7 @@
 
 import { now } from "./clock.js";
 import { t } from "./language.js";
-import { find } from "./newsroom.js";
+import { find, isOffline } from "./newsroom.js";
 import * as words from "./words.js";
 
 /** What was noticed longer ago, the page shows as a notice, and not as news. */
@@ -29,7 +29,8 @@ export class News {
     if (event.event === "caughtUp") return this.#tellMissed(newsroom);
     const isMissed = this.#before && !personal.has(event.event) && !event.lock?.holder.self;
     const isOld = event.at && now() - Date.parse(event.at) > fresh;
-    if (untold.has(event.event) || isMissed || isOld || this.#isKnown(event, last)) return [];
+    const isDoubtful = event.event === "memberGone" && isOffline(newsroom.daemon);
+    if (untold.has(event.event) || isMissed || isOld || isDoubtful || this.#isKnown(event, last)) return [];
     return [event];
   }
 
@@ -74,19 +75,20 @@ function* lockChanges({ locks: before }, { locks: after }) {
 }
 
 function heldText({ article, holder, since, state }) {
-  const values = { article, name: words.holder(holder), time: words.time(since) };
-  if (state === "held") return t("{article} is held by {name} since {time}.", values);
+  const values = { article, name: words.subject(holder), time: words.time(since) };
+  if (state === "held") return t("{name} has held {article} since {time}.", values);
   return state === "orphaned"
-    ? t("{article} is held by {name}, who is not connected.", values)
-    : t("{article} is held by {name} since {time}, but that is not confirmed.", values);
+    ? t("{article} is held by {name}, who is offline.", { article, name: words.holder(holder) })
+    : t("{name} has held {article} since {time}, but that is not confirmed.", values);
 }
 
-function* memberChanges({ members: before }, { members: after }) {
+function* memberChanges({ members: before }, { members: after, daemon }) {
   const isHere = (one) => (one?.state ?? "gone") !== "gone";
   for (const id of after.ids) {
     const one = after.entities[id];
     if (isHere(one) === isHere(before.entities[id])) continue;
     const name = words.subject(one);
-    yield { text: isHere(one) ? t("{name} is here.", { name }) : t("{name} is gone.", { name }) };
+    if (isHere(one)) yield { text: t("{name} is online.", { name }) };
+    else if (!isOffline(daemon)) yield { text: t("{name} is offline.", { name }) };
   }
 }

@@ -6,6 +6,12 @@ const nothing = { daemon: null, self: null, locks: [], members: [], notices: [],
 /** What a set of the store has under an id: an article may be called "constructor". */
 export const find = ({ entities }, id) => (Object.hasOwn(entities, id) ? entities[id] : undefined);
 
+/**
+ * Whether the user's own machine is offline. It then cannot tell whether a silent colleague is offline too.
+ * @type {(daemon: {cutOff?: boolean, connectivity?: string}) => boolean}
+ */
+export const isOffline = ({ cutOff, connectivity }) => Boolean(cutOff) || connectivity === "cutOff";
+
 const valuesOf = ({ ids, entities }) => ids.map((id) => entities[id]);
 
 /** Whether `a` comes before `b`, by what `key` gives of each. */

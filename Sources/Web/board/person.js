@@ -39,7 +39,7 @@ export function openPerson(id, board) {
 /** @param {string | undefined} note */
 async function setNote(note) {
   await request("/v1/presence/away", { note });
-  say(note ? t("Colleagues see your note until you next claim an article or wait for one.") : t("You are back."));
+  say(note ? t("Colleagues see your note until you next claim an article or wait for one.") : t("Colleagues no longer see your away note."));
 }
 
 /** @param {Person | undefined} host */
@@ -64,7 +64,7 @@ async function machineView(one, board) {
     one.role === "admin" && (isSenior ? t("admin, senior to you") : tc("label", "admin")),
     one.kind === "agent" && tc("label", "agent"),
     one.own && t("your linked device"),
-    one.editing.length > 0 && t("has {articles}", { articles: words.someArticles(one.editing) }),
+    one.editing.length > 0 && t("holds {articles}", { articles: words.someArticles(one.editing) }),
     one.viewing.length > 0 && t("reads {articles}", { articles: words.someArticles(one.viewing) }),
   ];
   /** @type {(verb: string, text: string, run: () => void) => HTMLElement} */

@@ -10,15 +10,15 @@ import * as words from "./words.js";
 
 const unchosen = ["", t("Choose…")];
 const modes = [
-  ["share", t("We all open the same files, on a server")],
-  ["copy", t("Each of us has a copy, which a tool syncs")],
+  ["share", t("A network share: we all open the same files")],
+  ["copy", t("A synced folder: each of us has the files")],
 ];
 
 /** @param {Place} place */
 function whereabouts({ path, mode, tool }) {
   const parent = words.shortName(parentOf(path));
   // Translators: This follows a folder's name. {parent} is the folder that contains it.
-  if (mode === "share") return t("in {parent}, on a server", { parent });
+  if (mode === "share") return t("in {parent}, on a network share", { parent });
   return tool ? t("in {parent}, synced by {tool}", { parent, tool }) : t("in {parent}", { parent });
 }
 
@@ -26,8 +26,8 @@ function whereabouts({ path, mode, tool }) {
 function rulesConsent({ rulesFiles, tool }) {
   const files = words.list(rulesFiles.map(words.shortName));
   const consent = tool
-    ? t("Add rules to {files}, so that {tool} leaves Byline's markers alone.", { files, tool })
-    : t("Add rules to {files}, so that your sync tool leaves Byline's markers alone.", { files });
+    ? t("Add rules to {files}, so that {tool} leaves Byline's lock files alone.", { files, tool })
+    : t("Add rules to {files}, so that your sync tool leaves Byline's lock files alone.", { files });
   const text = `${consent} ${t("Your programs can then warn you of an article that is in use.")}`;
   return make("label", { class: "choice" }, make("input", { type: "checkbox", name: "rules", checked: true }), text);
 }

@@ -4,6 +4,7 @@
 import { now } from "./clock.js";
 import { editorsOf } from "./editors.js";
 import { listLocale, t, tc } from "./language.js";
+import { isOffline } from "./newsroom.js";
 import * as words from "./words.js";
 
 /** @import { Editor } from "./editors.js" */
@@ -29,13 +30,11 @@ const listLength = 40;
 const collator = new Intl.Collator(listLocale);
 
 /**
- * A machine that is cut off cannot tell whether a silent colleague is offline.
  * @param {Person} machine
  * @param {Board["daemon"]} daemon
  */
-function presenceOf({ self, state, away, activity }, { cutOff, connectivity }) {
-  const isCutOff = cutOff || connectivity === "cutOff";
-  if (isCutOff && !self && state !== "here") return "unreachable";
+function presenceOf({ self, state, away, activity }, daemon) {
+  if (isOffline(daemon) && !self && state !== "here") return "unreachable";
   if (state === "gone") return "offline";
   if (away) return "away";
   return activity === "active" || activity === "idle" ? activity : "online";
@@ -49,7 +48,7 @@ export function stateText(machine, daemon) {
   const { lastActive, lastHeard } = machine;
   switch (presenceOf(machine, daemon)) {
     case "unreachable":
-      return tc("a person's state", "unreachable");
+      return tc("a person's state", "unknown");
     case "offline":
       if (!lastHeard) return t("offline");
       // Translators: {moment} stands without a preposition, such as "15:02" or "23 Nov 15:02".
@@ -112,7 +111,7 @@ function entryOf({ id, name: editor, label, machines, isSelf }, daemon) {
   const note = away ? words.quoted(away.note) : "";
   const holding = shortList(held);
   const reading = read.length > 0 && t("reading {articles}", { articles: shortList(read) });
-  const has = holding && t("has {articles}", { articles: holding });
+  const has = holding && t("holds {articles}", { articles: holding });
   return {
     id,
     editor,

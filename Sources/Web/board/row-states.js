@@ -2,7 +2,8 @@
 
 import { now } from "./clock.js";
 import { t, tc, tn } from "./language.js";
-import { hasTyped, isWorkingOn } from "./state.js";
+import { isOffline } from "./newsroom.js";
+import { hasTyped, isWorkingOn, needsWarning } from "./state.js";
 import * as words from "./words.js";
 
 /** @import { Handover, Waiter } from "../redux/byline-redux.js" */
@@ -18,14 +19,14 @@ export function conflictState({ authors = [], own, others = [] }) {
   const [name, other] = colleagues;
   const count = authors.length;
   if (count <= 2) {
-    if (own && name) return t("two texts: yours and {name}'s", { name });
-    return other ? t("two texts: {name}'s and {other}'s", { name, other }) : t("two texts");
+    if (own && name) return t("conflict between your version and {name}'s", { name });
+    return other ? t("conflict between {name}'s version and {other}'s", { name, other }) : t("conflict between two versions");
   }
-  if (!name) return tn("{count} text", "{count} texts", count);
+  if (!name) return tn("conflict between {count} version", "conflict between {count} versions", count);
   const names = words.list(colleagues);
   return own
-    ? tn("{count} text, by you and by {names}", "{count} texts, by you and by {names}", count, { names })
-    : tn("{count} text, by {names}", "{count} texts, by {names}", count, { names });
+    ? tn("conflict between {count} version, by you and by {names}", "conflict between {count} versions, by you and by {names}", count, { names })
+    : tn("conflict between {count} version, by {names}", "conflict between {count} versions, by {names}", count, { names });
 }
 
 /**
@@ -40,7 +41,7 @@ export function freeState({ article, outside, past, modified }, board) {
   if (!moment) return "";
   const values = { name: words.holder(past?.by), when: words.at(moment) };
   const isOwn = words.isReader(past?.by);
-  if (!modified) return isOwn ? t("you had it {when}", values) : t("{name} had it {when}", values);
+  if (!modified) return isOwn ? t("you held it {when}", values) : t("{name} held it {when}", values);
   const isKnown = past?.changes?.state === "saved" && Date.parse(modified) < Date.parse(past.at) + saveSlack;
   return isKnown ? savedState(past) : t("changed {when}", values);
 }
@@ -93,13 +94,12 @@ export function lockState(lock, board) {
   const others = lock.line.filter(({ who }) => !who.self).map(({ who }) => words.holder(who));
   const isNamed = new Set([lock.holder, ...lock.line.map(({ who }) => who)].map(({ member }) => member));
   const viewers = viewersOf(lock.article, board).filter(({ self, member }) => !self && !isNamed.has(member));
-  const isOffline = isHolderOffline(lock, board);
   return [
-    lock.holder.self ? ownState(lock) : colleagueState(lock, board),
+    lock.holder.self ? ownState(lock, board) : colleagueState(lock, board),
     lock.reserved && tc("an article's state", "reserved"),
-    (lock.holder.self || isOffline) && lock.changes?.state === "unsaved" && t("unsaved changes"),
-    isOffline && lock.changes?.state === "possiblyUnsaved" && t("possibly unsaved changes"),
-    awaitsMajority(lock, board) && t("your claim waits for a majority, and a take-over then gives no time to save"),
+    changesState(lock, board),
+    awaitsMajority(lock, board) &&
+      t("your claim waits until most machines confirm it; the holder then gets no time to save"),
     lock.note && words.quoted(lock.note),
     ...(lock.holder.self && lock.handover ? handoverFacts(lock.handover) : []),
     placeInLine(lock.line),
@@ -109,6 +109,18 @@ export function lockState(lock, board) {
   ]
     .filter(Boolean)
     .join("; ");
+}
+
+/**
+ * A colleague's unsaved changes are mentioned only if the colleague may be unable to save them.
+ * @type {(lock: ListedLock, board: Board) => string | false}
+ */
+function changesState(lock, board) {
+  const isCertain = lock.changes?.state === "unsaved";
+  if (lock.holder.self) return isCertain && t("unsaved changes");
+  if (!words.isUnsaved(lock)) return false;
+  if (lock.state === "unverified") return t("may have unsaved changes");
+  return isHolderOffline(lock, board) && (isCertain ? t("unsaved changes") : t("may have unsaved changes"));
 }
 
 /** @type {(lock: ListedLock, board: Board) => boolean} */
@@ -127,8 +139,8 @@ const awaitsMajority = ({ article, state }, board) =>
 function handoverFacts({ from, note, state }) {
   const values = { name: words.holder(from), note };
   const [saying, warning] = words.isReader(from)
-    ? [t("you noted “{note}”", values), t("you may have kept unsaved changes")]
-    : [t("{name} says “{note}”", values), t("{name} may have kept unsaved changes", values)];
+    ? [t("you noted “{note}”", values), t("you may still have unsaved changes")]
+    : [t("{name} says “{note}”", values), t("{name} may still have unsaved changes", values)];
   return [note && saying, state.toLowerCase().endsWith("unsaved") && warning];
 }
 
@@ -154,10 +166,11 @@ function promises({ holder, line }) {
   });
 }
 
-/** @param {ListedLock} lock */
-function ownState({ state, holder, since }) {
+/** @type {(lock: ListedLock, board: Board) => string} */
+function ownState(lock, board) {
+  const { state, holder, since } = lock;
   if (state === "pending") return t("waiting for colleagues' machines to confirm it");
-  if (state === "unverified") return t("not confirmed");
+  if (needsWarning(lock, board)) return t("not confirmed");
   const values = { name: words.holder(holder), time: words.time(since) };
   return holder.agent ? t("{name}, since {time}", values) : t("since {time}", values);
 }
@@ -168,15 +181,23 @@ function ownState({ state, holder, since }) {
  */
 function colleagueState(lock, board) {
   const name = words.holder(lock.holder);
-  if (lock.state === "pending") return t("{name}, claiming it", { name });
+  if (lock.state === "pending") return t("{name} is claiming it", { name });
   const { code } = board.statusOf(lock.article);
-  if (code === "unreachable") return t("{name} may still be editing", { name });
-  if (code === "unconfirmed") return t("{name}, not confirmed", { name });
+  if (needsWarning(lock, board)) {
+    return code === "unreachable"
+      ? t("{name}, not confirmed, may still be editing", { name })
+      : t("{name}, not confirmed", { name });
+  }
+  const held = t("{name}, since {time}", { name, time: words.time(lock.since) });
+  if (lock.state === "unverified" || isOffline(board.daemon)) return held;
+  // A colleague who waits in line gets it first.
+  const isClaimable = code === "free" && (lock.line[0]?.who.self ?? true);
+  if (isClaimable) return t("{name}, offline, may be claimed", { name });
   if (isHolderOffline(lock, board)) return t("{name}, offline", { name });
   if (lock.away) return t("{name}, away", { name });
   if (lock.activity === "idle" && lock.lastActive)
     return t("{name}, idle since {time}", { name, time: words.time(lock.lastActive) });
   if (isWorkingOn(lock, board))
     return hasTyped(lock) ? t("{name}, writing now", { name }) : t("{name} has it open", { name });
-  return t("{name}, since {time}", { name, time: words.time(lock.since) });
+  return held;
 }

@@ -5,7 +5,7 @@ import { isSeat } from "./connection.js";
 import { t } from "./language.js";
 import { articlesAt, parsePath } from "./paths.js";
 import { conflictState, freeState, lockState, saveSlack } from "./row-states.js";
-import { conflictsOf, endsOnClosing, hasWarning } from "./state.js";
+import { conflictsOf, endsOnClosing, hasWarning, needsWarning } from "./state.js";
 import * as words from "./words.js";
 
 /** @import { Holder } from "../redux/byline-redux.js" */
@@ -240,7 +240,7 @@ function describe(facts, board) {
     group: isOwn ? "yours" : lock || outside ? "used" : isKnownFree ? "free" : "unknown",
     state: state.filter(Boolean).join("; "),
     person: lock && !isOwn ? lock.holder : null,
-    isWarning: Boolean(conflict) || lock?.state === "unverified",
+    isWarning: Boolean(conflict || (lock && needsWarning(lock, board))),
     verbs: verbsOf(facts, board).filter((verb) => !isSeat || !localVerbs.includes(verb)),
     mainLabel: mayBeHers ? t("That is me: claim") : undefined,
   };

@@ -23,7 +23,7 @@ export function leftBehind({ colleagues, articles, guests, guestArticles }) {
     guests.length > 0 && t("Your guests lose their access: {names}.", { names: words.list(guests) }),
     guestArticles.length > 0 &&
       t("Your guests' articles become free: {articles}.", { articles: words.someArticles(guestArticles) }),
-    t("Invitations and links between your machines stay behind. The history is kept in a file."),
+    t("Your invitations, and the links between your machines, do not move with you. The history is kept in a file."),
   ].filter(Boolean);
 }
 

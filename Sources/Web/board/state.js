@@ -69,7 +69,7 @@ const pageSize = 30;
 /** @type {Protection} */
 const silentHost = {
   state: "unprotected",
-  editorText: t("Your host does not answer, so this list may be out of date."),
+  editorText: t("The machine that hosts your guest account does not answer, so this list may be out of date."),
 };
 
 /** @type {() => Page} */
@@ -193,6 +193,14 @@ export function selectBoard({ byline, page }, selectors) {
 
 /** @type {(board: Board, code: string) => boolean} */
 export const hasWarning = ({ daemon }, code) => (daemon.warningDetails ?? []).some((one) => one.code === code);
+
+/**
+ * Whether a lock's row must warn that it is not confirmed. While the user's machine is offline, that is true of every
+ * lock, and the status above the list says it once.
+ * @type {(lock: Lock, board: Board) => boolean}
+ */
+export const needsWarning = ({ state }, { daemon }) =>
+  state === "unverified" && !["cutOff", "unknownNetwork"].includes(daemon.protection?.code ?? "");
 
 /**
  * Whether the holder is known to be at work on the article. Activity alone may be only her claim.

@@ -33,7 +33,7 @@ export function selectStatus(board) {
   if (connection.code === "unauthorized") return { tone: "bad", text: signedOut };
   if (["away", "refused"].includes(connection.status)) {
     const isSeatDown = isSeat && connection.code === "unavailable";
-    const text = isSeatDown ? words.withSummary(t("Your seat is not available."), connection.cause ?? "") : unreachable;
+    const text = isSeatDown ? words.withSummary(t("Your guest account is not available."), connection.cause ?? "") : unreachable;
     return { tone: "bad", text, label: t("Try again"), verb: "retry" };
   }
   if (connection.status !== "live" || !daemon) return connecting;
@@ -61,7 +61,7 @@ function faultStatus({ code = "", editorText }) {
  */
 function companyStatus({ members }) {
   const here = editorsOf(members).filter(({ isSelf, isHere }) => isHere && !isSelf);
-  if (here.length === 0) return { tone: "good", text: t("Only you are in") };
+  if (here.length === 0) return { tone: "good", text: t("No colleague is online") };
   return {
     tone: "good",
     text:

@@ -18,9 +18,9 @@ export function tenureText(tenure) {
 function period({ holder, since, end }) {
   const values = { name: words.subject(holder), time: words.time(since), end: end?.at && words.time(end.at) };
   const isOwn = words.isReader(holder);
-  if (!end) return isOwn ? t("You have had it since {time}.", values) : t("{name} has had it since {time}.", values);
-  if (!end.at) return isOwn ? t("You had it from {time}.", values) : t("{name} had it from {time}.", values);
-  return isOwn ? t("You had it from {time} until {end}.", values) : t("{name} had it from {time} until {end}.", values);
+  if (!end) return isOwn ? t("You have held it since {time}.", values) : t("{name} has held it since {time}.", values);
+  if (!end.at) return isOwn ? t("You held it from {time}.", values) : t("{name} held it from {time}.", values);
+  return isOwn ? t("You held it from {time} until {end}.", values) : t("{name} held it from {time} until {end}.", values);
 }
 
 /** @param {End} end */
@@ -30,21 +30,21 @@ function ending({ way, by }) {
     case "released":
       return t("It was released.");
     case "given":
-      return isOwn ? t("It was given to you.") : t("It was given to {name}.", { name });
+      return isOwn ? t("It was handed over to you.") : t("It was handed over to {name}.", { name });
     case "takenOver":
-      return isOwn ? t("It was taken over by you.") : t("It was taken over by {name}.", { name });
+      return isOwn ? t("You took it over.") : t("Then {name} took it over.", { name });
     case "lost":
       return isOwn
         ? t("It went to you, because you had claimed it too.")
         : t("It went to {name}, who had claimed it too.", { name });
     case "succeeded":
-      return isOwn ? t("Then you had it.") : t("Then {name} had it.", { name });
+      return isOwn ? t("Then you held it.") : t("Then {name} held it.", { name });
     case "departed":
-      return t("It ended when that machine left the newsroom.");
+      return t("The lock ended when that machine left the newsroom.");
     case "expired":
-      return t("It ended because that machine was away for more than seven days.");
+      return t("The lock ended because that machine was offline for more than seven days.");
     default:
-      return t("How it ended is unknown.");
+      return t("Byline does not know how the lock ended.");
   }
 }
 

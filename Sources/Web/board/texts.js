@@ -65,7 +65,7 @@ export function openVersions(
       sheet.fill([paragraph(editorText)], [{ label, verb: "delete", style: "danger", run: deleteAll }]);
     });
   const show = (/** @type {Version} */ version) =>
-    sheet.load(t("Comparing the texts…"), async () => {
+    sheet.load(t("Comparing the versions…"), async () => {
       const changes = await onDocument(article, "diff", { revision: version.revision });
       sheet.fill(
         [

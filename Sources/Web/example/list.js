@@ -9,6 +9,9 @@ import { move } from "./order.js";
 /** It names the draft of an article that has no id yet. */
 export const newArticleID = "new";
 
+/** @type {Record<string, string>} */
+const outageNames = { cutOff: "offline", away: "not connected" };
+
 /** @type {(selector: string, within?: ParentNode) => any} */
 const find = (selector, within = document) => within.querySelector(selector);
 
@@ -65,7 +68,7 @@ export function setUpList(byline, store, drafts, open) {
   function render() {
     const state = store.getState();
     const outage = byline.selectors.outageOf(state);
-    show("#status", outage?.code === "cutOff" ? "offline" : outage?.code ?? "live");
+    show("#status", outage ? outageNames[outage.code] ?? outage.code : "live");
     show("#cause", outage && outage.code !== "connecting" ? outage.label : null);
     show("#problem", state.order.problem);
     const people = outage ? [] : [...byline.selectors.whoIsHere(state)];

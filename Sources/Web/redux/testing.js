@@ -49,7 +49,7 @@ class Member {
     this.#heard = [...newsroom.members[0]?.#heard ?? []];
     newsroom.members.push(this);
     for (const other of newsroom.members) {
-      if (other !== this) other.#tell("memberHere", `${editor} is here`, { presence: [other.#presence(this)] });
+      if (other !== this) other.#tell("memberHere", `${editor} is online`, { presence: [other.#presence(this)] });
     }
   }
 
@@ -157,7 +157,7 @@ class Member {
   shutDown({ unsaved = false } = {}) {
     this.#isGone = true;
     for (const member of this.#newsroom.members) {
-      member.#tell("memberGone", `${this.editor} is gone`, { presence: [member.#presence(this)] });
+      member.#tell("memberGone", `${this.editor} is offline`, { presence: [member.#presence(this)] });
     }
     for (const article of this.#newsroom.lines.keys()) this.stopWaiting(article);
     for (const [article, lock] of [...this.#newsroom.locks].filter(([, { member }]) => member === this)) {
@@ -252,7 +252,7 @@ class Member {
     else if (place) Object.assign(place, changes);
     else this.#newsroom.lines.set(article, [...line, { member: this, asks: false, ...changes }]);
     for (const member of this.#newsroom.members) {
-      member.#tell("line", `the line for ${article} has changed`, { article, line: member.#waiters(article) });
+      member.#tell("line", `the queue for ${article} has changed`, { article, line: member.#waiters(article) });
     }
     return Boolean(place);
   }

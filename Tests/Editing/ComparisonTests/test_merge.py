@@ -304,7 +304,7 @@ class OdtTests(MergeTestCase):
         self.assertRegex(member(merged, "styles.xml"), "Loud.*News")
 
     def test_a_part_that_both_sides_changed_is_refused(self):
-        self.assert_refused(*(odt("a", header=text) for text in "xyz"), "both texts changed the headers")
+        self.assert_refused(*(odt("a", header=text) for text in "xyz"), "both versions changed the headers")
         self.assert_refused(*(odt("a", common=style("Loud", f'fo:color="{c}"')) for c in "xyz"), "“Loud”")
         self.assert_refused(*(odt("a", members={"Pictures/p": text}) for text in "xyz"), "a picture")
         self.assert_refused(*(odt("a", members={f"Object 1/{name}": ""}) for name in "xyz"), "“Object 1”")

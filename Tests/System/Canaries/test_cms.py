@@ -64,7 +64,7 @@ def test_two_editors_ask_wait_and_take_over_without_losing_text(loopback):
     grace.sees("byline-lock[state=editing] textarea", "The council voted.")
     machines[1].sees("Grace", article="budget")
 
-    ada.sees(f"{BAR} p", "You no longer have this article", "Grace")
+    ada.sees(f"{BAR} p", "You no longer hold this article", "Grace")
     take_over_by_keyboard(ada)
     write(ada, " Twice.")
     lose_unsaved_text(ada, machines[1])

@@ -16,13 +16,13 @@ SNAPSHOTS = json.loads((ROOT / "Tests/Support/Situations/snapshots.json").read_t
 ARTICLE = "Articles/budget.md"
 ASK, WAIT, TAKE = "Ask for This Article", "Wait for This Article", "Take Over from Grace"
 UNREACHABLE = (
-    DOUBTFUL, "Grace (cannot be reached, may still be editing)", WAIT,
+    DOUBTFUL, "Grace (not confirmed, may still be editing)", WAIT,
     "Take Over Anyway from Grace, Who May Still Be Editing")
 TABLE = {
     "allIsWell": (HELD, "Grace", ASK, WAIT, TAKE),
-    "crashed": (HELD, "Grace (gone)", WAIT, TAKE),
+    "crashed": (HELD, "Grace (offline)", WAIT, TAKE),
     "shutDownUnsaved": (HELD, "Grace (offline, has unsaved changes)", WAIT, TAKE),
-    "orphaned": (DOUBTFUL, "Grace (offline)"),
+    "orphaned": (DOUBTFUL, "Grace (offline, may be claimed)"),
     "firstIn": UNREACHABLE,
     "cutOff": UNREACHABLE,
     "minority": UNREACHABLE,

@@ -245,7 +245,7 @@ def test_three_editors_autosave_merge_and_publish_with_the_recipe(loopback):
     stores("published", "Budget passes narrowly", "It was close, by one vote.")
     page.photograph("recipe-unlocked")
     fill("Ada", BODY, "It was very close.")
-    press(page, "Load the current text")
+    press(page, "Load the current version")
     page.sees(BODY, "by one vote")
     page.sees("[aria-label='Your draft']", "very close")
     page.photograph("recipe-conflict")

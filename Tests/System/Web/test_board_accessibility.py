@@ -153,7 +153,7 @@ def test_people_and_new_story_work_by_keyboard_and_with_a_screen_reader(ada, gra
     page = board_with(ada, grace, "ferry")
     page.sees("[data-editor=Grace]", "lunch")
     page.sees("[data-editor=Tom]")
-    assert spoken_people(page)[1] == "Grace, away, “lunch”, has derby"
+    assert spoken_people(page)[1] == "Grace, away, “lunch”, holds derby"
     assert len(spoken_people(page)) == 6 and not page.texts("#all-people")
     page.check("people")
 

@@ -47,7 +47,7 @@ def test_a_lock_that_she_takes_back_ends_with_the_page_that_edits_it(ada, grace)
         page.click(".card [data-verb=undo]")
         grace.sees("Ada", article=ARTICLE)
 
-    text = page.sees(f"{BAR} p", "You have this article again.", "Your text is still below")
+    text = page.sees(f"{BAR} p", "You hold this article again.", "Your text is still below")
     assert "Grace" not in text and "elsewhere" not in text, text
     page.photograph("taken-back")
     holds_steadily(ada)

@@ -74,8 +74,8 @@ def test_she_finds_reserves_and_opens_articles_without_a_terminal(ada, grace):
 
     lab("cable", ada.number, "down")
     page.fill("#find", " ")
-    page.sees("#status[data-tone=warning]", "Offline: a colleague may be editing too")
-    page.sees(row("harbour strike"), "not confirmed")
+    page.sees("#status[data-tone=warning]", "You are offline")
+    page.sees(row("harbour strike"), "since")
     page.check("offline")
     page.click("#status-action", "Find out why")
     page.sees(".finding[data-code=no-network]")
@@ -174,7 +174,7 @@ def test_overlapping_changes_are_compared_and_marked_as_resolved(ada, grace):
         fork(ada, grace, ["approves"], ["rejects"])
         page = Page.on(ada)
         page.click(f"{row(PLAN)} [data-verb=merge]")
-        page.sees("dialog", "Both texts changed")
+        page.sees("dialog", "Both versions changed")
         assert "Use this text" not in page.texts("dialog button")
         page.click("dialog button", "Compare")
         screen.sees_window(compare_window.TITLE)
@@ -193,13 +193,13 @@ def test_overlapping_changes_are_compared_and_marked_as_resolved(ada, grace):
 def test_she_merges_two_texts_and_restores_and_deletes_versions(ada, grace):
     fork(ada, grace, ["approves"], ["debates", "&lt;img src=x&gt;Friday"])
     page = Page.on(ada)
-    page.sees(row(PLAN), "two texts: yours and Grace's", "Merge")
+    page.sees(row(PLAN), "conflict between your version and Grace's", "Merge")
     page.sees_no(".card")
     assert page.run("() => document.querySelector('main').innerText.match(/plan/g).length") == 1
     page.check("conflict")
     page.click(f"{row(PLAN)} [data-verb=merge]")
     page.sees(".authors", "Your changes", "Grace's changes")
-    page.sees(".merged", "Both made changes here")
+    page.sees(".merged", "Both versions have changes here")
     page.sees(".merged p", "The council", "approves", "you", "the budget.")
     page.sees(".merged p", "It meets on", "<img src=x>Friday", "Grace")
     colours = "() => [...document.querySelectorAll('ins')].map((one) => getComputedStyle(one).color)"
@@ -216,8 +216,8 @@ def test_she_merges_two_texts_and_restores_and_deletes_versions(ada, grace):
     page.choose(PLAN, "versions")
     first = f"[data-revision='{revision('debates')}']"
     page.sees(first)
-    page.sees("dialog li", "Grace's text in a conflict")
-    page.sees("dialog li", "two texts merged by you")
+    page.sees("dialog li", "Grace's version in a conflict")
+    page.sees("dialog li", "two versions merged by you")
     page.check("versions")
     page.click(f"{first} [data-verb=diff]")
     page.sees(".changes del", "debates")

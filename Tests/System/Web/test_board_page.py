@@ -121,19 +121,19 @@ def test_the_board_confirms_a_take_over_gives_the_article_back_and_shows_its_his
     claim(grace, "story")
     lab.agree_on_lock("story", 5)
     page.choose("story", "take")
-    assert "Grace has had it since" in page.inner_text("dialog")
+    assert "Grace has held it since" in page.inner_text("dialog")
     page.submit(reason="deadline")
     page.until("it is taken", is_taken)
     page.choose("story", "give")
     page.submit()
     eventually("it is given back", lambda: (lock := grace.lock("story")) and lock["holder"]["self"])
     page.choose("story", "history")
-    page.shows("dialog .past", "taken over by you")
+    page.shows("dialog .past", "You took it over")
 
 
-def test_a_cut_off_machine_says_so_and_that_its_locks_are_not_confirmed(lab, page):
+def test_an_offline_machine_says_so_once_and_not_in_each_row(lab, page):
     def is_offline():
-        return "Offline" in page.inner_text("#status")
+        return "You are offline" in page.inner_text("#status")
 
     def state():
         return page.inner_text(f"{row('story')} .state")
@@ -141,10 +141,10 @@ def test_a_cut_off_machine_says_so_and_that_its_locks_are_not_confirmed(lab, pag
     claim(lab[1], "story")
     lab.agree_on_lock("story", 5)
     lab("cable", 1, "down")
-    page.until("the page doubts", lambda: is_offline() and state() == "not confirmed", 15)
-    assert page.title().startswith("(!) ")
+    page.until("the page doubts", is_offline, 15)
+    assert page.title().startswith("(!) ") and state().startswith("since")
     lab("cable", 1, "up")
-    page.until("it is sure again", lambda: not is_offline() and state().startswith("since"), 15)
+    page.until("it is sure again", lambda: not is_offline(), 15)
 
 
 def test_confirming_a_lock_that_was_taken_over_does_not_make_it_last(lab):

@@ -34,7 +34,7 @@ def test_an_offline_colleague_keeps_a_reserved_story_until_it_is_taken_over(loop
     page.sees("[data-editor=Grace]", "Grace offline, last seen", "derby", "at the stadium")
     page.sees(row("derby"), "Grace, offline; reserved", "Wait in line")
     page.choose("derby", "take")
-    page.sees("dialog", "Grace has reserved it", "is told on returning")
+    page.sees("dialog", "Grace has reserved it", "gets a notice when that machine is online again")
     page.click("dialog [type=submit]")
     assert "reserved" not in page.sees(f"{row('derby')}[data-group=yours]")
     assert not page.errors
@@ -89,7 +89,7 @@ def test_new_story_reserves_a_name_that_was_released_today(loopback, pair):
     page = board_of(loopback, ada)
     page.sees(row("derby"), "reserved")
     grace.byline("release", "derby")
-    page.sees(row("derby"), "Grace had it")
+    page.sees(row("derby"), "Grace held it")
     page.click("#new-story")
     page.fill("dialog [name=name]", "derby")
     page.fill("dialog [name=note]", "by six")

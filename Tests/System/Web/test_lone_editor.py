@@ -161,7 +161,7 @@ def test_an_editor_can_choose_to_save_without_a_lock(ada, grace):
     if not is_quorum:
         page.open("", "offline")
         page.click(f"{BAR} [data-verb=confirm]")
-        page.sees(f"{BAR} p", "It must reach your colleagues first")
+        page.sees(f"{BAR} p", "It must connect to your colleagues first")
         page.cannot_submit()
     for query, text in (("checks", "Mine."), ("checks&load", "Loaded.Mine.")):
         page.go(f"{SITE}/?{query}")
@@ -240,7 +240,7 @@ def test_she_may_keep_her_text_only_if_nobody_has_saved_another(ada, grace):
 
     page.open("checks")
     page.fill("textarea", "Her words")
-    assert lose_and_regain() == ["Load the current text", "Keep my text"]
+    assert lose_and_regain() == ["Load the current version", "Keep my text"]
     page.photograph("keep-my-text")
     page.click(f"{BAR} [data-verb=keep]")
     page.is_in("editing")
@@ -250,7 +250,7 @@ def test_she_may_keep_her_text_only_if_nobody_has_saved_another(ada, grace):
 
     page.open("checks")
     page.fill("textarea", "Too late.")
-    assert lose_and_regain("--revision", "3") == ["Load the current text"]
+    assert lose_and_regain("--revision", "3") == ["Load the current version"]
     assert not page.errors, page.errors
 
 

@@ -1,4 +1,4 @@
-"""Ada presses each button that the example CMS offers, while Grace has the article and may be out of reach.
+"""Ada presses each button that the example CMS offers, while Grace has the article and may be offline.
 
 Tests/Support/Situations/snapshots.json has the same situations, for the tests of what a window says.
 """
@@ -14,10 +14,10 @@ from tools import REDUX, needs
 pytestmark = needs("chromium", REDUX)
 
 EDITORS = ("Ada", "Grace", "Linus", "Mia", "Noor")
-UNREACHABLE = "Grace cannot be reached, and may still be editing"
+FIRST_IN = "Grace is offline, but may still be editing"
+UNREACHABLE = "You are offline. Grace may still be editing"
 RESERVED = "Grace has reserved this article, and is offline"
-UNREACHABLE_ROW = "Grace may still be editing"
-TWO_TEXTS = "there will be two texts"
+CONFLICT = "there will be a conflict"
 PENDING = "waits for a majority of the newsroom. A take-over then gives Grace no time to save"
 
 
@@ -131,7 +131,7 @@ def test_each_button_works_after_the_holder_has_crashed(office):
     page = Example.of(ada)
     page.open("budget", "Grace is editing")
     grace.crash()
-    page.offers("Grace is gone.", "Wait", "Take over")
+    page.offers("Grace is offline.", "Wait", "Take over")
     page.photograph("crashed")
     page.waits_and_stops("Grace is", "Take over")
     page.takes_over("Take over", "Take this article from Grace?")
@@ -164,19 +164,19 @@ def arrive_first(office, *articles):
 def test_each_button_works_for_the_first_in_the_office(office):
     ada, grace = arrive_first(office, "budget", "mayor")
     page = Example.of(ada)
-    page.open("budget", UNREACHABLE)
-    page.waits_and_stops(UNREACHABLE, "Take over anyway")
+    page.open("budget", FIRST_IN)
+    page.waits_and_stops(FIRST_IN, "Take over anyway")
     page.sees("#bar p", "Last seen: ")
     page.photograph("first-in")
-    page.takes_over("Take over anyway", TWO_TEXTS)
+    page.takes_over("Take over anyway", CONFLICT)
     page.saves()
     page.photograph("first-in-taken")
     ada.sees("Ada", article="budget")
 
     # Grace arrives while Ada reads the warning.
-    page.open("mayor", UNREACHABLE)
+    page.open("mayor", FIRST_IN)
     page.press("Take over anyway")
-    page.offers(TWO_TEXTS, "Take over anyway", "Cancel")
+    page.offers(CONFLICT, "Take over anyway", "Cancel")
     page.photograph("first-in-question")
     grace.start_daemon()
     page.offers("Grace is editing this article.", "Ask", "Wait", "Take over")
@@ -185,9 +185,9 @@ def test_each_button_works_for_the_first_in_the_office(office):
 def test_each_button_works_on_the_board_of_the_first_in_the_office(office):
     ada, _ = arrive_first(office, "budget")
     page = Form.on(ada)
-    page.sees(row("budget"), UNREACHABLE_ROW, "Wait in line")
+    page.sees(row("budget"), "Grace, not confirmed, may still be editing", "Wait in line")
     page.choose("budget", "takeAnyway")
-    page.sees("dialog", UNREACHABLE, TWO_TEXTS)
+    page.sees("dialog", FIRST_IN, CONFLICT)
     page.photograph("first-in-board")
     page.click("dialog [type=submit]", "Take over anyway")
     ada.sees("Ada", article="budget")
@@ -203,15 +203,16 @@ def test_each_button_works_while_she_is_cut_off(lab, office):
     with page.second_tab(ada.byline("board")["url"]):
         page.choose("ferry", "take")
         lab("cable", ada.number, "down")
-        page.sees(row("ferry"), UNREACHABLE_ROW)
+        page.sees("#status[data-tone=warning]", "You are offline")
+        page.sees(row("ferry"), "Grace, since", "Wait in line")
         page.click("dialog [type=submit]", "Take over")
-        page.sees("dialog", UNREACHABLE, TWO_TEXTS)
+        page.sees("dialog", UNREACHABLE, CONFLICT)
         assert ada.lock("ferry")["holder"]["editor"] == "Grace"
         page.click("dialog [type=submit]", "Take over anyway")
         page.sees(f"{row('ferry')}[data-group=yours]")
     page.sees("#status", "offline")
     page.press("Take over")
-    page.offers(TWO_TEXTS, "Take over anyway", "Cancel")
+    page.offers(CONFLICT, "Take over anyway", "Cancel")
     assert ada.lock("budget")["holder"]["editor"] == "Grace"
     page.press("Take over anyway")
     page.offers("You have taken this article, but Byline cannot confirm that.", "Edit anyway")
@@ -234,7 +235,7 @@ def test_each_button_works_in_a_minority(lab, office):
     lab.partition((1, 3), (2, 4, 5))
     page.sees("#status", "offline")
     page.waits_and_stops(UNREACHABLE, "Take over anyway")
-    page.takes_over("Take over anyway", TWO_TEXTS)
+    page.takes_over("Take over anyway", CONFLICT)
     page.offers(PENDING, "Withdraw")
     page.photograph("minority")
     page.press("Withdraw")
@@ -244,12 +245,12 @@ def test_each_button_works_in_a_minority(lab, office):
     with page.second_tab(ada.byline("board")["url"]):
         page.choose("budget", "takeAnyway")
         page.click("dialog [type=submit]", "Take over anyway")
-        page.sees(row("budget"), "waits for a majority", "no time to save")
+        page.sees(row("budget"), "waits until most machines confirm it", "no time to save")
         page.photograph("minority-board")
         page.click(f"{row('budget')} [data-verb=withdraw]")
-        page.sees(row("budget"), UNREACHABLE_ROW, "Wait in line")
+        page.sees(row("budget"), "Grace, since", "Wait in line")
 
-    page.takes_over("Take over anyway", TWO_TEXTS)
+    page.takes_over("Take over anyway", CONFLICT)
     page.offers(PENDING, "Withdraw")
     lab("heal")
     page.saves()

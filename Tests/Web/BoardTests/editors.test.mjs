@@ -17,7 +17,7 @@ test("linked machines are one editor, and namesakes are two", () => {
 test("the status counts colleagues, and not names or machines", () => {
   const live = { connection: { status: "live" }, daemon: { protection: { state: "protected" } } };
   const status = (...others) => selectStatus(board({ ...live, members: [ada, ...others] })).text;
-  assert.equal(status(laptopOf(ada)), "Only you are in");
+  assert.equal(status(laptopOf(ada)), "No colleague is online");
   assert.equal(status(grace, laptopOf(grace)), "Connected to Grace");
   assert.equal(status(grace, machine("Grace", "city")), "Connected to 2 colleagues");
 });

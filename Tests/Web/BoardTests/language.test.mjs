@@ -53,7 +53,7 @@ test("the log does not call a colleague's verified lock the reader's", () => {
 });
 
 test("a colleague who is called “you” is not the reader", () => {
-  assert.equal(conflictState({ others: ["you", "Grace"] }), "two texts: you's and Grace's");
+  assert.equal(conflictState({ others: ["you", "Grace"] }), "conflict between you's version and Grace's");
   const reading = (...who) =>
     freeState({ article: "a" }, { daemon: {}, members: who.map((one) => ({ ...one, viewing: ["a"] })) });
   assert.deepEqual(

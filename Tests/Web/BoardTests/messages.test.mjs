@@ -43,18 +43,18 @@ test("a request says what happens without an answer", () => {
 
 test("a tenure is described from its fields", () => {
   const since = local("09:00");
-  assert.equal(tenureText({ holder: ada, since, end: null }), "You have had it since 09:00.");
+  assert.equal(tenureText({ holder: ada, since, end: null }), "You have held it since 09:00.");
   for (const [end, text] of [
     [{ way: "released", revision: "r42" }, "It was released. The saved revision was r42."],
-    [{ way: "given", by: ada, revision: "0123456789abcdef" }, "It was given to you. It was saved during that time."],
-    [{ way: "a later version's" }, "How it ended is unknown."],
+    [{ way: "given", by: ada, revision: "0123456789abcdef" }, "It was handed over to you. It was saved during that time."],
+    [{ way: "a later version's" }, "Byline does not know how the lock ended."],
     [
       { way: "takenOver", by: ada, handover: { from: grace, state: "unsaved", note: "see `a`; b" } },
-      "It was taken over by you. Grace left a note: “see `a`; b”. Unsaved changes remained on desk.",
+      "You took it over. Grace left a note: “see `a`; b”. Unsaved changes remained on desk.",
     ],
   ]) {
     const tenure = { holder: grace, since, end: { at: local("10:00"), ...end } };
-    assert.equal(tenureText(tenure), `Grace had it from 09:00 until 10:00. ${text}`);
+    assert.equal(tenureText(tenure), `Grace held it from 09:00 until 10:00. ${text}`);
   }
 });
 
@@ -62,7 +62,7 @@ test("a version names a conflict's author, and a merge", () => {
   const versions = [{}, { author: "Grace" }, { own: true }, { own: true, merged: true }];
   assert.deepEqual(
     versions.map((version) => versionText({ reason: "opened", ...version })),
-    ["as you opened it", "Grace's text in a conflict", "your text in a conflict", "two texts merged by you"]);
+    ["as you opened it", "Grace's version in a conflict", "your version in a conflict", "two versions merged by you"]);
 });
 
 test("a take-over and a fork have the browser's time, not the daemon's", () => {
@@ -74,5 +74,5 @@ test("a take-over and a fork have the browser's time, not the daemon's", () => {
     "lead: Grace took it back at 10:58, saying “late”. Grace has saved it since.");
   assert.match(
     eventText({ ...event, event: "revisionForked", saves: [{ at }, { at: local("11:00") }] }),
-    /^You saved lead at 10:58 and Grace at 11:00, both/);
+    /^You saved lead at 10:58, and Grace saved it at 11:00\. You both/);
 });

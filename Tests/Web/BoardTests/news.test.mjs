@@ -25,7 +25,19 @@ test("after a break, personal events come at once and the others as one summary"
   const texts = (event) => news.of({ event, text: event }, newsroom).map(({ text }) => text);
   assert.deepEqual(
     ["snapshot", "claimed", "given", "caughtUp", "caughtUp"].map(texts),
-    [[], [], ["given"], ["ferry is held by Grace since 14:03.", "constructor is free."], []]);
+    [[], [], ["given"], ["Grace has held ferry since 14:03.", "constructor is free."], []]);
+});
+
+test("a colleague is not reported as offline while the user's own machine is", () => {
+  const members = [{ ...grace, state: "gone" }];
+  for (const [cutOff, told] of [[false, ["Grace is offline."]], [true, []]]) {
+    const [news, after] = [following(slice()), { ...slice({ members }), daemon: { instance: 1, cutOff } }];
+    const texts = (event) => news.of({ event, text: "Grace is offline." }, after).map(({ text }) => text);
+    assert.deepEqual(texts("memberGone"), told);
+    news.of({ event: "snapshot" }, slice());
+    news.of({ event: "caughtUp" }, slice());
+    assert.deepEqual(["snapshot", "caughtUp"].flatMap(texts), told);
+  }
 });
 
 test("a restart of the daemon is reported", () => {

@@ -25,12 +25,12 @@ test("a person has the first state that applies", () => {
   ]) assert.equal(graces([{ ...grace, ...fields }]).state, state);
 });
 
-test("a machine that is cut off calls only silent colleagues unreachable", () => {
+test("a machine that is offline does not call silent colleagues offline", () => {
   const others = ["here", "quiet", "gone"].map((state) => machine(state, { state, away }));
   for (const daemon of [{ cutOff: true }, { connectivity: "cutOff" }]) {
     const people = selectPeople(board({ members: [ada, ...others], daemon }));
     const states = people.map(({ state }) => state);
-    assert.deepEqual(states, ["online", "away", "unreachable", "unreachable"]);
+    assert.deepEqual(states, ["online", "away", "unknown", "unknown"]);
   }
 });
 
@@ -48,10 +48,10 @@ test("the user is first, then connected people, offline people and agents, each 
 test("linked machines share an entry, with all articles and the state of the most present", () => {
   const desk = { ...grace, ...goneSince("09:00"), away, editing: ["budget"] };
   const entry = (fields) => graces([desk, laptop({ editing: ["ferry"], ...fields })]);
-  assert.equal(entry(idleSince("14:50")).spoken, "Grace, idle 10 min, has budget, ferry");
+  assert.equal(entry(idleSince("14:50")).spoken, "Grace, idle 10 min, holds budget, ferry");
   assert.equal(
     entry(goneSince("14:00")).spoken,
-    "Grace, offline, last seen 14:00, “lunch”, has budget, ferry");
+    "Grace, offline, last seen 14:00, “lunch”, holds budget, ferry");
   const beside = (own, other) => graces([{ ...grace, ...own }, laptop(other)]).spoken;
   assert.equal(beside(idleSince("09:00"), idleSince("14:55")), "Grace, idle 5 min");
   assert.equal(beside(idleSince("14:55"), { away }), "Grace, away, “lunch”");

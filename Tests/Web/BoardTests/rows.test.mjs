@@ -170,7 +170,7 @@ test("an own pending claim can be withdrawn, and does not hide the holder", () =
 test("a conflict comes before newer files, and offers a merge", () => {
   const conflicts = [{ article: lead, authors: ["Grace", "you"], own: true, others: ["Grace"] }];
   const { state, isWarning, verbs } = row({ folders: [folder([file("Articles/a.md", "14:59")], { conflicts })] });
-  assert.deepEqual([state, isWarning, verbs[0]], ["two texts: yours and Grace's", true, "merge"]);
+  assert.deepEqual([state, isWarning, verbs[0]], ["conflict between your version and Grace's", true, "merge"]);
 });
 
 test("a conflict that the watcher does not list stays in its file's row, and needs no card", () => {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ada, arrival, article, lockChange, pendingClaim, sliceIn, snapshots } from "../../Support/Situations/snapshots.mjs";
-import { board, load, local, selectors } from "./support.mjs";
+import { board, linus, load, local, selectors } from "./support.mjs";
 
 const { selectBoard, selectRows } = await load(["rows.js", "state.js"]);
 
@@ -15,15 +15,15 @@ function assertRow(shown, text, verbs) {
   assert.deepEqual(row.verbs, [...verbs, "history"]);
 }
 
-const unreachable = /^Grace may still be editing$/;
+const lastKnown = /^Grace, since [^;]*$/;
 const table = {
   allIsWell: [/^Grace, since /, ["ask", "wait", "take"]],
   crashed: [/^Grace, offline$/, ["wait", "take"]],
   shutDownUnsaved: [/^Grace, offline; unsaved changes$/, ["take", "wait"]],
-  orphaned: [/^Grace, offline$/, ["claim"]],
-  firstIn: [unreachable, ["wait", "takeAnyway"]],
-  cutOff: [unreachable, ["wait", "takeAnyway"]],
-  minority: [unreachable, ["wait", "takeAnyway"]],
+  orphaned: [/^Grace, offline, may be claimed$/, ["claim"]],
+  firstIn: [/^Grace, not confirmed, may still be editing$/, ["wait", "takeAnyway"]],
+  cutOff: [lastKnown, ["wait", "takeAnyway"]],
+  minority: [lastKnown, ["wait", "takeAnyway"]],
   justStarted: [/^Grace, not confirmed$/, ["wait", "take"]],
   removed: [/^Grace, not confirmed$/, []],
 };
@@ -34,9 +34,29 @@ for (const situation of Object.keys(snapshots)) {
 
 test("a row says if an absent holder may have unsaved changes", () => {
   const change = lockChange("shutDownUnsaved", { changes: { state: "possiblyUnsaved" } });
-  assertRow(boardIn("shutDownUnsaved", change), /; possibly unsaved changes$/, ["take", "wait"]);
+  assertRow(boardIn("shutDownUnsaved", change), /^Grace, offline; may have unsaved changes$/, ["take", "wait"]);
   const unsaved = lockChange("crashed", { changes: { state: "unsaved" } });
   assertRow(boardIn("crashed", unsaved), /^Grace, offline; unsaved changes$/, ["wait", "take"]);
+});
+
+test("an offline colleague's article is not said to be claimable while somebody else is first in line", () => {
+  const waiting = (who) => boardIn("orphaned", lockChange("orphaned", { line: [{ who }] }));
+  assertRow(waiting(linus), /^Grace, offline; Linus is waiting$/, ["claim"]);
+  assertRow(waiting(ada), /^Grace, offline, may be claimed; you are next$/, ["claim", "unwait"]);
+});
+
+test("a row warns of a lock that is not confirmed, unless the status says that the user is offline", () => {
+  for (const [situation, warns] of Object.entries({ firstIn: true, justStarted: true, cutOff: false, minority: false })) {
+    for (const events of [[], [lockChange(situation, { holder: ada })]]) {
+      const [{ state, isWarning }] = selectRows(boardIn(situation, ...events)).rows;
+      assert.deepEqual([state.includes("not confirmed"), isWarning], [warns, warns], situation);
+    }
+  }
+});
+
+test("while the user is offline, a row still says that its holder may have unsaved changes", () => {
+  const change = lockChange("cutOff", { changes: { state: "possiblyUnsaved" } });
+  assertRow(boardIn("cutOff", change), /^Grace, since .*; may have unsaved changes$/, ["wait", "takeAnyway"]);
 });
 
 test("an away note never hides that the holder is offline or unreachable", () => {
@@ -47,13 +67,13 @@ test("an away note never hides that the holder is offline or unreachable", () =>
 });
 
 test("a holder whose lock is not confirmed can be asked only if the daemon is not cut off", () => {
-  assertRow(boardIn("cutOff", arrival("cutOff")), /^Grace, not confirmed$/, ["wait", "take"]);
+  assertRow(boardIn("cutOff", arrival("cutOff")), lastKnown, ["wait", "take"]);
   // The request reaches a holder in the same minority.
-  assertRow(boardIn("minority", arrival("minority")), /^Grace, not confirmed$/, ["ask", "wait", "take"]);
+  assertRow(boardIn("minority", arrival("minority")), lastKnown, ["ask", "wait", "take"]);
 });
 
 test("a pending take-over in a minority says what it will do, and can be withdrawn", () => {
-  const text = /; your claim waits for a majority, and a take-over then gives no time to save$/;
+  const text = /; your claim waits until most machines confirm it; the holder then gets no time to save$/;
   assertRow(boardIn("minority", pendingClaim("minority")), text, ["withdraw"]);
 });
 

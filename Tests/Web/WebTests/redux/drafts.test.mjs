@@ -129,7 +129,7 @@ scene("a draft is merged with a colleague's changes to other fields, and needs a
   const form = await reopen(ada, { autosave: 100 });
   await pass(5000);
   has(form, { text: { title: "Theirs", body: "Mine" }, needsReview: true, draft: null });
-  assert.match(form.now.message, /were restored\. Your changes were merged with a newer text\./);
+  assert.match(form.now.message, /were restored\. Your changes were merged with a newer version\./);
   assert.deepEqual(cms.saves, []);
   form.setText((old) => ({ ...old, body: "Mine, checked" }));
   await pass(500);

@@ -39,7 +39,7 @@ test("a page whose daemon is out of touch with the newsroom says so, and lists n
     store.dispatch(events.synced(snapshots[situation]));
     return [elements["#status"].textContent, elements["#cause"].textContent, elements["#people"].children.length];
   }
-  const offline = ["offline", "Offline: a colleague may be editing too.", 0];
+  const offline = ["offline", "You are offline, so a colleague may be editing too.", 0];
   assert.deepEqual([shown("cutOff"), shown("minority")], [offline, offline]);
   const removal = "This machine is no longer in the newsroom. Ask for a new invitation.";
   assert.deepEqual(shown("removed"), ["removed", removal, 0]);

@@ -114,7 +114,7 @@ test("the text of a loss follows the lock", async () => {
   grace.release("budget");
   await tab.dispatch(startEditingArticle("budget"));
   const says = (text) => eventually(text, () => select("editingOf").text
-    === `You no longer have this article. ${text} Keep a copy of your text, and reload the article.`);
+    === `You no longer hold this article. ${text} Keep a copy of your text, and reload the article.`);
   grace.take("budget");
   await says("Grace is editing.");
   grace.release("budget");

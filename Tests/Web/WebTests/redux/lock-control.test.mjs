@@ -135,7 +135,7 @@ const losses = {
     await pass(5000);
     const { state, text } = page.control.view;
     assert.deepEqual([state, verbsOf(page), page.byline.permit("budget")], ["lost", ["edit"], null]);
-    assert.equal(text, "You have this article again. Your text is still below: copy what you want to keep.");
+    assert.equal(text, "You hold this article again. Your text is still below: copy what you want to keep.");
     await press(page, "edit");
     assert.deepEqual([verbsOf(page), loads], [["load", "keep"], 1]);
   },
@@ -206,7 +206,7 @@ for (const [way, hasLoad] of [["the function load", true], ["a new page", false]
     const offer = page.control.view;
     await press(page, "load");
     assert.deepEqual(verbsOf(page), ["loadNow", "cancel"]);
-    assert.match(page.control.view.text, /^Replace your text with the current one\?/);
+    assert.match(page.control.view.text, /^Replace your text with the current version\?/);
     await press(page, "cancel");
     await press(page, "loadNow");
     assert.deepEqual([page.control.view, page.byline.permit("budget"), loaded], [offer, null, []]);
@@ -298,7 +298,7 @@ test("after she gives the article away, an unread loss of an earlier claim is no
     await pass();
     await press(page, "give");
     bridge.deliver(actionOfEvent({ event: "lost", article: "budget", reason: "takenOver", by: { editor: "Linus" } }));
-    assert.match(page.control.view.text, /^You no longer have this article\./);
+    assert.match(page.control.view.text, /^You no longer hold this article\./);
   }));
 
 test("the manual's autosave reports its revision only to the element that sent it", () =>

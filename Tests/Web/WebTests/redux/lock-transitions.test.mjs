@@ -154,7 +154,7 @@ scenario("a declined Edit anyway is explained until the lock is verified", async
   await page.mount();
   await setOffline(true);
   await page.press("confirm");
-  assert.match(page.text, /It must reach your colleagues first\./);
+  assert.match(page.text, /It must connect to your colleagues first\./);
   await setOffline(false);
   await setOffline(true);
   assert.match(page.text, /^Byline cannot check/);

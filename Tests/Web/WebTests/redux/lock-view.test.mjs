@@ -38,5 +38,5 @@ test("an article that she has got in another place is open there only if it has 
 test("a row names the holder without directional marks, and says when that may be outdated", () => {
   const lock = { holder: grace, state: "held" };
   assert.deepEqual(holderView(stateOf(null, lock), "budget"), { state: "locked", text: "Grace is editing" });
-  assert.equal(holderView(stateOf(null, lock, { status: "away" }), "budget").text, "Last seen with Grace");
+  assert.equal(holderView(stateOf(null, lock, { status: "away" }), "budget").text, "Last known holder: Grace");
 });

@@ -41,7 +41,7 @@ for (const [way, isUnsaved, needsCopy] of [
 }
 
 test("an outdated text is explained in the element's words", async () => {
-  for (const [revision, news] of [[2, "A newer text has been saved."], [undefined, "A newer text may have been saved."]]) {
+  for (const [revision, news] of [[2, "A newer version has been saved."], [undefined, "A newer version may have been saved."]]) {
     const { grace, tab, editing, becomes } = await open();
     grace.take("budget");
     grace.release("budget", { revision });

@@ -124,7 +124,7 @@ for (const serverChecksBase of [false, true]) {
     cms.write("Imported.");
     assert.equal((await form.save()).isDone, false);
     has(form, { text: "Mine.", isUnsaved: true, mayType: true });
-    assert.equal(form.now.message, "Your text was not saved. A newer text has been saved.");
+    assert.equal(form.now.message, "Your text was not saved. A newer version has been saved.");
     await form.press("load");
     has(form, { state: "editing", text: "Imported.", generation: 2, isUnsaved: false });
     assert.deepEqual([form.now.draft.text, form.verbs], ["Mine.", ["discard"]]);

@@ -16,7 +16,8 @@ function barOf(slice, status = "refused", progress = {}) {
 }
 
 const lastSeen = dateAndTime(snapshots.firstIn.presence.find(({ editor }) => editor === "Grace").lastHeard);
-const unreachable = `Grace cannot be reached, and may still be editing. Last seen: ${lastSeen}`;
+const silent = `Grace is offline, but may still be editing. Last seen: ${lastSeen}`;
+const unreachable = `Grace may still be editing. Last seen: ${lastSeen}`;
 const unconfirmed = "Grace's lock is not confirmed";
 const unsaved = "Grace is offline, and has unsaved changes";
 const removal = "This machine is no longer in the newsroom. Ask for a new invitation.";
@@ -24,12 +25,12 @@ const removal = "This machine is no longer in the newsroom. Ask for a new invita
 /** The state and text of <byline-holder>, and then the bar of <byline-lock>. */
 const table = {
   allIsWell: ["locked", "Grace is editing", ["Grace is editing this article.", "Ask", "Wait", "Take over"]],
-  crashed: ["locked", "Grace is gone", ["Grace is gone.", "Wait", "Take over"]],
+  crashed: ["locked", "Grace is offline", ["Grace is offline.", "Wait", "Take over"]],
   shutDownUnsaved: ["locked", unsaved, [`${unsaved}.`, "Wait", "Take over"]],
   orphaned: ["free", "", ["Nobody is editing it now.", "Edit"]],
-  firstIn: ["locked", unreachable, [`${unreachable}.`, "Wait", "Take over anyway"]],
-  cutOff: ["offline", unreachable, [`${unreachable}.`, "Wait", "Take over anyway"]],
-  minority: ["offline", unreachable, [`${unreachable}.`, "Wait", "Take over anyway"]],
+  firstIn: ["locked", silent, [`${silent}.`, "Wait", "Take over anyway"]],
+  cutOff: ["offline", unreachable, [`You are offline. ${unreachable}.`, "Wait", "Take over anyway"]],
+  minority: ["offline", unreachable, [`You are offline. ${unreachable}.`, "Wait", "Take over anyway"]],
   justStarted: ["offline", unconfirmed, [`${unconfirmed}.`, "Wait", "Take over"]],
   removed: ["offline", unconfirmed, [`${unconfirmed}. ${removal}`]],
 };
@@ -67,7 +68,7 @@ for (const situation of Object.keys(snapshots)) {
 test("without a live connection, no article is free and nothing is offered", () => {
   const byline = reducer(sliceIn("allIsWell"), events.connectionChanged({ status: "away", cause: "It is off" }));
   const shown = [article, "ferry"].map((id) => statusOf({ byline }, id)).map(({ code, label, offers }) => [code, label, offers]);
-  assert.deepEqual(shown, [["unknown", "Last seen with Grace", []], ["unknown", "Byline cannot check who is editing", []]]);
+  assert.deepEqual(shown, [["unknown", "Last known holder: Grace", []], ["unknown", "Byline cannot check who is editing", []]]);
   assert.deepEqual(outageOf({ byline }), { code: "away", label: "It is off." });
 });
 
@@ -137,7 +138,7 @@ test("after Take over anyway, the bar says that she has taken the article, and w
   const taken = "You have taken this article, but Byline cannot confirm that.";
   assert.deepEqual(barOf(slice, "held", { wasTakenAnyway: true, mayWaiveLock: true }), [taken, "Edit anyway"]);
   assert.deepEqual(barOf(slice, "held", { wasTakenAnyway: true }),
-    [`${taken} You can save once it reaches your colleagues.`, "Edit anyway"]);
+    [`${taken} You can save when Byline has connected to your colleagues.`, "Edit anyway"]);
 });
 
 test("the bar says if an absent holder may have unsaved changes", () => {
@@ -148,7 +149,7 @@ test("the bar says if an absent holder may have unsaved changes", () => {
 test("the warning before Take over anyway mentions unsaved changes", () => {
   const slice = sliceIn("firstIn", lockChange("firstIn", { changes: { state: "possiblyUnsaved" } }));
   const [text] = barOf(slice, "refused", { phase: "confirmsTakeAnyway" });
-  assert.match(text, /^Grace cannot be reached.* Unsaved changes would stay on that machine\. Take this article anyway/);
+  assert.match(text, /^Grace is offline.* Unsaved changes would stay on that machine\. Take this article anyway/);
 });
 
 test("a holder whose lock is not confirmed can be asked only if the daemon is not cut off", () => {
@@ -161,7 +162,7 @@ test("a holder whose lock is not confirmed can be asked only if the daemon is no
 });
 
 test("a pending take-over in a minority says what it will do, and can be withdrawn", () => {
-  const text = `${unreachable}. Your claim waits for a majority of the newsroom. `
+  const text = `You are offline. ${unreachable}. Your claim waits for a majority of the newsroom. `
     + "A take-over then gives Grace no time to save.";
   for (const status of ["pending", "refused"]) {
     const slice = sliceIn("minority", pendingClaim("minority"));
@@ -173,7 +174,7 @@ test("a pending take-over in a minority says what it will do, and can be withdra
 test("a daemon that is out of touch with the newsroom vouches for neither a free article nor the editor's own", () => {
   for (const situation of ["cutOff", "minority", "removed"]) {
     const slice = sliceIn(situation, lockChange(situation, { holder: ada }));
-    assert.deepEqual(holderView(slice, article), { state: "offline", text: "Last seen with you" }, situation);
+    assert.deepEqual(holderView(slice, article), { state: "offline", text: "Last known holder: you" }, situation);
     assert.deepEqual(holderView(slice, "ferry"), { state: "offline", text: "" }, situation);
   }
 });

@@ -72,7 +72,7 @@ test("an outdated Take over leads to the warning, and only the answer to that ta
     report("unverified");
     assert.deepEqual(verbsOf(control), ["takeNow", "cancel"]);
     await settled(control.press("takeNow"));
-    assert.match(control.view.text, /Take this article anyway\? If you both edit it, there will be two texts\.$/);
+    assert.match(control.view.text, /Take this article anyway\? If you both edit it, there will be a conflict\.$/);
     assert.deepEqual(verbsOf(control), ["takeAnywayNow", "cancel"]);
     await settled(control.press("takeAnywayNow"));
     assert.deepEqual(takes.map(({ offline }) => offline), [undefined, true]);

@@ -6,7 +6,7 @@ import { createPage, has, pass, saveAs, settled, withOffice } from "./open-offic
 
 const type = (form, fields) => form.setText((old) => ({ ...old, ...fields }));
 const trimmed = ({ title, body }) => ({ title: title.trim(), body: body.trim() });
-const mergeNews = "Your changes were merged with a newer text. Check the result before you save it.";
+const mergeNews = "Your changes were merged with a newer version. Check the result before you save it.";
 
 for (const serverChecksBase of [false, true]) {
   const scene = (name, body) => test(`${name}${serverChecksBase ? ", with serverChecksBase" : ""}`, () => withOffice((office) => {
@@ -142,7 +142,7 @@ for (const serverChecksBase of [false, true]) {
     await pass(20_000);
     has(form, {
       text: { title: "Imported", body: "My body" }, needsReview: true,
-      message: "Some of your changes conflict with a newer text, and are kept as a draft. Check the rest before you save it.",
+      message: "Some of your changes conflict with a newer version, and are kept as a draft. Check the rest before you save it.",
     });
     assert.deepEqual([form.now.generations.body, form.verbs, cms.saves], [generations.body, ["revert", "discard"], []]);
     await form.save();
@@ -426,7 +426,7 @@ test("a read-only form does not ask for a review", () => withOffice(async ({ cms
   linus.take("budget");
   await saveAs(linus, cms, { title: "Linus's", body: "B" });
   has(form, { text: { title: "Linus's", body: "Mine" }, mayType: false, needsReview: true });
-  assert.match(form.now.message, /^You no longer have this article\. Linus is editing it\./);
+  assert.match(form.now.message, /^You no longer hold this article\. Linus is editing it\./);
 }));
 
 test("a message names the article by its title", () => withOffice(async ({ cms, ada }) => {

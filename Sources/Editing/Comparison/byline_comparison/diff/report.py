@@ -43,10 +43,10 @@ def render_report(
     if paragraphs or not others:
         yield from render(paragraphs, old.label, new.label, color)
     if others:
-        opening = "\nThe texts also differ" if paragraphs else f"{old.label} and {new.label} differ"
+        opening = "\nThe versions also differ" if paragraphs else f"{old.label} and {new.label} differ"
         yield f"{opening} in ways that a comparison by word does not show:\n"
         yield from (f"- {name}\n" for name in others)
-        yield "Open both texts before you delete either.\n"
+        yield "Open both versions before you delete either.\n"
     for text in (old, new):
         if text.escaped_line:
             yield f"\nLine {text.escaped_line} of {text.label} is the first with bytes that are not UTF-8. "

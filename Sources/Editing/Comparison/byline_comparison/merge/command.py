@@ -49,7 +49,7 @@ def merge_texts(texts: list[Text]) -> bytes:
     if "DOCX" in formats:
         raise Failure(t("only plain text and ODT can be merged, and not DOCX"))
     if len(formats) > 1:
-        raise Failure(t("the texts are not all in the same format"))
+        raise Failure(t("the versions are not all in the same format"))
     return merge_odt(texts) if "ODT" in formats else merge_plain(texts)
 
 
@@ -82,7 +82,7 @@ def merge(paths: list[Path], labels: list[str], output: Path) -> Report:
     report = Report([Changes(label, [], []) for label in labels[1:]])
     try:
         if output.exists() and any(path.exists() and output.samefile(path) for path in paths):
-            raise Failure(t("the result would overwrite one of the texts"))
+            raise Failure(t("the result would overwrite one of the versions"))
         signal.signal(signal.SIGALRM, time_out)
         signal.alarm(MAX_SECONDS)
         try:
@@ -106,7 +106,7 @@ def merge(paths: list[Path], labels: list[str], output: Path) -> Report:
     except Exception as error:
         # Valid XML can still lack what ODF requires. The caller needs a report in every case.
         report.reason = t(
-            "one of the texts has markup that cannot be merged ({error})", {"error": type(error).__name__})
+            "one of the versions has markup that cannot be merged ({error})", {"error": type(error).__name__})
     return report
 
 

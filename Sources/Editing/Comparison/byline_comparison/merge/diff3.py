@@ -36,7 +36,7 @@ def choose(base: Value, file: Value, other: Value, part: str) -> Value:
         return file
     if file == base:
         return other
-    raise Failure(t("both texts changed {part}", {"part": part}))
+    raise Failure(t("both versions changed {part}", {"part": part}))
 
 
 def repeats(base: Sequence[Hashable], indices: Iterable[int], pattern: Sequence[Hashable]) -> int:

@@ -158,9 +158,9 @@ def check_sizes(colliding: Iterable[Edit]) -> None:
     for edit in colliding:
         if edit.is_oversized:
             raise Failure(tn(
-                "one text changes {count} consecutive row, paragraph or sentence, "
+                "one version changes {count} consecutive row, paragraph or sentence, "
                 "which is too many to combine with the other's changes there",
-                "one text changes {count} consecutive rows, paragraphs or sentences, "
+                "one version changes {count} consecutive rows, paragraphs or sentences, "
                 "which is too many to combine with the other's changes there",
                 max(edit.stop - edit.start, len(edit.units))))
 

@@ -82,7 +82,7 @@ class Report:
 
     def preview(self, color: bool) -> str:
         if self.overlaps:
-            return "Both texts changed:\n" + "".join(f"  “{passage}”\n" for passage in self.overlaps)
+            return "Both versions changed:\n" + "".join(f"  “{passage}”\n" for passage in self.overlaps)
         if self.reason:
             return ""
         return "\n\n".join(["\n".join(self.legend(color)), *excerpts(self.result, color)]) + "\n"
@@ -90,10 +90,10 @@ class Report:
     def summary(self) -> str:
         if self.overlaps:
             passages = ", ".join(f"“{passage}”" for passage in self.overlaps)
-            return shorten(t("Both texts changed {passages}", {"passages": passages}), SUMMARY_LENGTH)
+            return shorten(t("Both versions changed {passages}", {"passages": passages}), SUMMARY_LENGTH)
         if self.reason:
             return shorten(
-                t("The texts cannot be merged: {reason}.", {"reason": self.reason}), SUMMARY_LENGTH)
+                t("The versions cannot be merged: {reason}.", {"reason": self.reason}), SUMMARY_LENGTH)
         return "\n".join(side.summary() for side in self.changes)
 
     def as_json(self, color: bool) -> dict[str, object]:

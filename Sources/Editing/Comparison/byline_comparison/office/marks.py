@@ -37,7 +37,7 @@ def add_preamble(document: UnoObject, lines: tuple[str, ...]) -> None:
 def remove_preamble(document: UnoObject) -> None:
     for line in PREAMBLE:
         if first_paragraph(document).String != line:
-            raise Failure(t("Writer could not compare the beginnings of the texts"), command=USE_DIFF)
+            raise Failure(t("Writer could not compare the beginnings of the versions"), command=USE_DIFF)
         # A paragraph's `dispose` would also delete the footnotes of the next one.
         first_paragraph(document).String = ""
         cursor = document.Text.createTextCursorByRange(document.Text.Start)

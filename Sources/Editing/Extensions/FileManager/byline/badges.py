@@ -50,31 +50,34 @@ def holder_state(lock: Lock, newsroom: Newsroom) -> tuple[str, str, list[str]]:
     if not newsroom.status or is_removed:
         return DOUBTFUL, t("last known"), []
     if state == "pending":
-        return DOUBTFUL, t("pending"), []
+        return DOUBTFUL, t("waiting for confirmation"), []
     if holder["self"] and state != "held":
         return DOUBTFUL, t("not confirmed"), []
     if holder["self"]:
         return (HELD, "", ["ask", "wait"]) if holder.get("agent") else (OWN, "", [])
     if state == "orphaned":
-        return offline_state((lock.get("changes") or {}).get("state"))
+        return offline_state(lock)
     if state == "held" and presence == "gone":
-        return HELD, t("reserved, offline") if lock.get("reserved") else t("gone"), ["wait", "take"]
+        return HELD, t("reserved, offline") if lock.get("reserved") else t("offline"), ["wait", "take"]
     if state == "held":
         return HELD, "", ["ask", "wait", "take"]
     if presence == "here":
         ask = [] if newsroom.status["cutOff"] else ["ask"]
         remark, ways = t("not confirmed"), [*ask, "wait", "take"]
     else:
-        remark, ways = t("cannot be reached, may still be editing"), ["wait", "takeAnyway"]
+        remark, ways = t("not confirmed, may still be editing"), ["wait", "takeAnyway"]
     return DOUBTFUL, remark, ["withdraw"] if lock["article"] in newsroom.claiming else ways
 
 
-def offline_state(changes: str | None) -> tuple[str, str, list[str]]:
+def offline_state(lock: Lock) -> tuple[str, str, list[str]]:
+    changes = (lock.get("changes") or {}).get("state")
     if changes == "unsaved":
         return HELD, t("offline, has unsaved changes"), ["wait", "take"]
     if changes == "possiblyUnsaved":
         return HELD, t("offline, may have unsaved changes"), ["wait", "take"]
-    return DOUBTFUL, t("offline"), []
+    # A colleague who waits in line gets it first.
+    is_claimable = not lock["line"] or lock["line"][0]["who"]["self"]
+    return DOUBTFUL, t("offline, may be claimed") if is_claimable else t("offline"), []
 
 
 def badge(article: str, newsroom: Newsroom) -> dict[str, Any]:

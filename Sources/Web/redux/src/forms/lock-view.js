@@ -101,6 +101,15 @@ export function refusalRemark({ isDone, refusal, lock, next, editorText, text })
 /** @param {LockPhase} phase */
 const needsTextAfterClaim = (phase) => phase === "awaitsGrant" || phase === "awaitsChoice";
 
+/**
+ * A list says only once that the user is offline, but a bar stands alone.
+ * @type {(state: NewsroomState, lock: Lock) => string}
+ */
+function doubtText(state, lock) {
+  const isOffline = currentOutage(state)?.code === "cutOff" && articleStatus(state, lock.article).code === "unreachable";
+  return joinSentences(isOffline && t("You are offline."), absenceText(state, lock));
+}
+
 const copyAdvice = () => t("Your text is still below: copy what you want to keep.");
 
 /**
@@ -117,7 +126,7 @@ export function lockView(state, article, progress) {
   const lock = findEntity(state.locks, article);
   const status = articleStatus(state, article);
   const isColleagues = lock !== undefined && status.holder?.self === false;
-  const absence = isColleagues && absenceText(state, lock);
+  const absence = isColleagues && doubtText(state, lock);
   if (outage?.code === "removed") {
     const { hasOwnText } = progress;
     return { state: "offline", text: joinSentences(absence, outage.label, hasOwnText && copyAdvice()), isUrgent: hasOwnText };
@@ -145,11 +154,11 @@ export function lockView(state, article, progress) {
 /** @param {LockProgress} progress */
 function unverifiedText({ wasTakenAnyway, mayWaiveLock, isConfirmationRefused }) {
   if (wasTakenAnyway) {
-    const outlook = !mayWaiveLock && t("You can save once it reaches your colleagues.");
+    const outlook = !mayWaiveLock && t("You can save when Byline has connected to your colleagues.");
     return joinSentences(t("You have taken this article, but Byline cannot confirm that."), outlook);
   }
-  const advice = isConfirmationRefused && t("It must reach your colleagues first.");
-  return joinSentences(t("Byline cannot check whether a colleague has this article."), advice);
+  const advice = isConfirmationRefused && t("It must connect to your colleagues first.");
+  return joinSentences(t("Byline cannot check whether a colleague holds this article."), advice);
 }
 
 /** @type {(progress: LockProgress) => LockView} */
@@ -157,14 +166,14 @@ function outdatedView({ phase, hasNewerSave, hasOwnText, risksText, mayKeepText,
   if (isConfirmingLoad) {
     return {
       state: "outdated", isUrgent: true, choices: [["loadNow", t("Replace my text")], ["cancel", t("Cancel")]],
-      text: t("Replace your text with the current one? Your unsaved changes will be lost, unless you copy them first."),
+      text: t("Replace your text with the current version? Your unsaved changes will be lost, unless you copy them first."),
     };
   }
   const news = needsTextAfterClaim(phase) ? t("The article is yours now.") : newerSaveText(hasNewerSave);
   const advice = mayKeepText
-    ? t("You can keep your text, but you can save it only if nobody has saved a newer one.") : copyAdvice();
+    ? t("You can keep your text, but you can save it only if nobody has saved a newer version.") : copyAdvice();
   /** @type {[string, string][]} */
-  const choices = [["load", t("Load the current text")]];
+  const choices = [["load", t("Load the current version")]];
   if (mayKeepText) choices.push(["keep", t("Keep my text")]);
   const needsAdvice = hasOwnText || Boolean(risksText);
   return { state: "outdated", text: joinSentences(news, needsAdvice && advice), choices, isUrgent: needsAdvice };
@@ -199,8 +208,8 @@ function editingView({ detail, offers }, { needsSubmission }) {
 function lossText(event) {
   if (event?.by && event.reason === "takenOver") return t("{name} took this article over.", named(event.by));
   if (event?.by && event.reason === "tie") return t("{name} opened this article at the same time.", named(event.by));
-  if (event?.reason === "unanswered") return t("This article passed on, because a request for it was not answered.");
-  return t("You no longer have this article.");
+  if (event?.reason === "unanswered") return t("You did not answer a request, so this article passed to a colleague.");
+  return t("You no longer hold this article.");
 }
 
 /** @type {(lock: Lock, isLost: boolean) => string} */
@@ -227,18 +236,18 @@ function lockedView(state, article, { phase, hasOwnText, loss }, isLost) {
   if (lock.holder.self) {
     // She has got it on the board or in another window, so the loss is no longer news.
     const text = joinSentences(
-      isLost ? t("You have this article again.") : t("The article is yours now."),
+      isLost ? t("You hold this article again.") : t("The article is yours now."),
       hasUnsavedChanges(lock) && t("You have it open elsewhere."), hasOwnText && copyAdvice());
     return { ...view("", ["edit", t("Edit here")]), text };
   }
-  const absence = absenceText(state, lock);
+  const absence = doubtText(state, lock);
   if (phase === "confirmsTake") {
     const question = t(
       "Take this article from {name}? Changes that are not saved in time stay on their screen.", named(lock.holder));
     return view(joinSentences(absence, question), ["takeNow", t("Take over")], ["cancel", t("Cancel")]);
   }
   if (phase === "confirmsTakeAnyway") {
-    const question = t("Take this article anyway? If you both edit it, there will be two texts.");
+    const question = t("Take this article anyway? If you both edit it, there will be a conflict.");
     const risk = mayBeUnsaved(lock) && t("Unsaved changes would stay on that machine.");
     const warning = joinSentences(absence, risk, question);
     return view(warning, ["takeAnywayNow", t("Take over anyway")], ["cancel", t("Cancel")]);

@@ -157,7 +157,7 @@ export class Article {
 
   get #lossText() {
     const news = this.#context.lockOf(this.id)?.holder.self
-      ? [t("You have this article again.")] : [t("You no longer have this article."), this.#lockText];
+      ? [t("You hold this article again.")] : [t("You no longer hold this article."), this.#lockText];
     return joinSentences(...news, this.#needsCopy && keepCopyAdvice());
   }
 

@@ -57,7 +57,7 @@ async function holdAndAct(parts, task) {
     if (cause) return check;
     const { holder, label } = articleStatus(store.state, id);
     if (holder?.self === false) return { ...check, editorText: asSentence(label) };
-    return isUnconfirmed ? { ...check, editorText: t("Byline cannot check whether a colleague has this article.") } : check;
+    return isUnconfirmed ? { ...check, editorText: t("Byline cannot check whether a colleague holds this article.") } : check;
   } finally {
     if (session) await editor.sessions.end(session);
   }

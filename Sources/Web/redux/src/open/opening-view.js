@@ -47,7 +47,7 @@ function reviewText({ restoredAt, isMerged }) {
   return joinSentences(
     // Translators: {moment} is a date with its time, such as "5 Jan, 17:30".
     restoredAt !== undefined && t("Your unsaved changes from {moment} were restored.", { moment: dateAndTime(restoredAt) }),
-    isMerged && t("Your changes were merged with a newer text. Check the result before you save it."));
+    isMerged && t("Your changes were merged with a newer version. Check the result before you save it."));
 }
 
 /**
@@ -60,7 +60,7 @@ function textNews({ review, offered, draft, mayType }, { load, intent, save }) {
   const summary = joinSentences(...failedSaves.map(saveFailureSummary));
   if (offered) return joinSentences(summary, newerSaveText(true));
   if (review?.isMerged && draft?.conflicts.length) {
-    const conflict = t("Some of your changes conflict with a newer text, and are kept as a draft.");
+    const conflict = t("Some of your changes conflict with a newer version, and are kept as a draft.");
     return joinSentences(summary, conflict, mayType && t("Check the rest before you save it."));
   }
   if (review && mayType) return joinSentences(summary, reviewText(review));
@@ -82,7 +82,7 @@ export function openingBar(view, text, failures) {
   const isEditing = view.state === "editing";
   const offered = isEditing ? text.offered : undefined;
   if (isEditing && failures.save) choices.set("save", t("Save again"));
-  if (failures.load || offered) choices.set("load", t("Load the current text"));
+  if (failures.load || offered) choices.set("load", t("Load the current version"));
   if (text.review) choices.set("revert", t("Discard my changes"));
   if (text.draft) choices.set("discard", t("Discard the draft"));
   const message = joinSentences(textNews({ ...text, offered }, failures), view.text);

@@ -25,7 +25,7 @@ export const named = ({ editor, agent }) =>
 
 /** @param {boolean} [isKnown] whether a later save is known, and not only possible */
 export const newerSaveText = (isKnown) =>
-  (isKnown ? t("A newer text has been saved.") : t("A newer text may have been saved."));
+  (isKnown ? t("A newer version has been saved.") : t("A newer version may have been saved."));
 
 /** @type {(state: NewsroomState, article: string) => NewsroomEvent | undefined} */
 export const openRequest = ({ questions }, article) =>
@@ -55,7 +55,7 @@ export function currentOutage({ connection: { status, cause }, daemon }) {
   }
   // In a minority under the policy `quorum`, only `connectivity` says so.
   const isCutOff = daemon?.cutOff || daemon?.connectivity === "cutOff";
-  return isCutOff ? { code: "cutOff", label: t("Offline: a colleague may be editing too.") } : null;
+  return isCutOff ? { code: "cutOff", label: t("You are offline, so a colleague may be editing too.") } : null;
 }
 
 /**
@@ -95,7 +95,7 @@ function liveStatus(state, article, isCurrent) {
 function unknownStatus(lock) {
   const holder = lock && isActive(lock) ? lock.holder : null;
   let label = t("Byline cannot check who is editing");
-  if (holder) label = holder.self ? t("Last seen with you") : t("Last seen with {name}", named(holder));
+  if (holder) label = holder.self ? t("Last known holder: you") : t("Last known holder: {name}", named(holder));
   return { code: "unknown", holder, label, detail: "", offers: ["edit"] };
 }
 
@@ -177,12 +177,14 @@ export function absenceText(state, lock) {
   const condition = {
     // A reservation outlasts the form, so it does not show that its holder is at work.
     editing: lock.reserved && !hasUnsavedChanges(lock) && t("{name} has reserved this article.", holder),
-    gone: t("{name} is gone.", holder),
+    gone: t("{name} is offline.", holder),
     reserved: t("{name} has reserved this article, and is offline.", holder),
     offline: hasUnsavedChanges(lock)
       ? t("{name} is offline, and has unsaved changes.", holder)
       : t("{name} is offline, and may have unsaved changes.", holder),
-    unreachable: t("{name} cannot be reached, and may still be editing.", holder),
+    // A machine that is offline itself cannot tell whether the holder is.
+    unreachable: currentOutage(state)
+      ? t("{name} may still be editing.", holder) : t("{name} is offline, but may still be editing.", holder),
     unconfirmed: t("{name}'s lock is not confirmed.", holder),
   }[code];
   return joinSentences(

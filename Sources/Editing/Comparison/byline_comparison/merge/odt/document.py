@@ -71,7 +71,7 @@ def verify_package(base: Package, file: Package, other: Package, merged: Package
     verify(*bodies)
     # Otherwise rejecting one side's tracked change could remove the other's words.
     if tracked_passages(bodies[3]) - tracked_passages(bodies[1]) - tracked_passages(bodies[2]):
-        raise Failure(t("an edit would become part of the other text's tracked change"))
+        raise Failure(t("an edit would become part of the other version's tracked change"))
 
 
 def verify_words(documents: list[Document]) -> None:

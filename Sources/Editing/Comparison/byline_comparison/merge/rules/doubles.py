@@ -84,5 +84,5 @@ def check_doubles(outlines: Sequence[Outline]) -> None:
     doubled = repeated(by_paragraph), repeated(by_sentence), nearly_repeated(*by_sentence[:3])
     for text in itertools.chain(*doubled):
         raise Failure(t(
-            "both texts add nearly the same words at different places: “{passage}”",
+            "both versions add nearly the same words at different places: “{passage}”",
             {"passage": quotation(text)}))

@@ -86,7 +86,7 @@ def check_renamed_rows(outlines: Sequence[Outline]) -> None:
         old, *new = map(row_key, (base[index], sides[0][ours[index]], sides[1][theirs[index]]))
         if new[0] != new[1] and any(names_another_row(old, key) for key in new):
             raise Failure(t(
-                "one text renames the row “{row}”, and the other changes it",
+                "one version renames the row “{row}”, and the other changes it",
                 {"row": quotation(base[index][0])}))
 
 
@@ -95,5 +95,5 @@ def check_keys(outlines: Sequence[Outline]) -> None:
     file, other, merged = map(doubled_keys, outlines[1:])
     for key in merged - (file | other):
         raise Failure(t(
-            "both texts add “{passage}”, which would then appear twice", {"passage": quotation(key[-1])}))
+            "both versions add “{passage}”, which would then appear twice", {"passage": quotation(key[-1])}))
     check_renamed_rows(outlines[:3])

@@ -56,5 +56,5 @@ def check_labels(outlines: Sequence[Outline]) -> None:
             is_redefined = ours[label] != theirs[label] and mentions(label, merged) > mentions(label, side)
             if is_doubled or is_redefined:
                 raise Failure(t(
-                    "“{passage}” does not refer to the same thing in both texts",
+                    "“{passage}” does not refer to the same thing in both versions",
                     {"passage": quotation(label)}))

@@ -76,6 +76,6 @@ def check_numbers(original: Outline, file: Outline, other: Outline) -> None:
     if alike and all(side.may_change_a_count(shared, alike) for side in (ours, theirs)):
         index = min(alike)
         raise Failure(t(
-            "both texts change “{old}” to “{new}”, "
+            "both versions change “{old}” to “{new}”, "
             "and each also changes something that this number may count",
             {"old": quotation(base[index]), "new": quotation(alike[index])}))

@@ -130,7 +130,7 @@ def check_neighbours(outlines: Sequence[Outline]) -> None:
             if places:
                 passage = quotation(base[places[0]] if base else "")
                 raise Failure(t(
-                    "new words in one text may depend on what the other changed at “{passage}”",
+                    "new words in one version may depend on what the other changed at “{passage}”",
                     {"passage": passage}))
 
 

@@ -73,4 +73,4 @@ def check_tables(outlines: Sequence[Outline]) -> None:
     written = {None, *(cell for _, cell in expected)}
     if any(cell in written for _, cell in merged - expected):
         raise Failure(t(
-            "one text changes a table's columns or headings, and the other writes in those columns"))
+            "one version changes a table's columns or headings, and the other writes in those columns"))

@@ -49,6 +49,30 @@ const changedTests = [
   ...inBothModes("open.test.mjs: a refused save keeps her text, and a load puts it beside the newer one"),
   // The label of a reserved story does not say that its holder is editing.
   "situations.test.mjs: a reservation changes the status only while its holder is known to be offline",
+  // Labels and messages use the manual's terms, such as "offline", "hold" and "version".
+  "drafts.test.mjs: a draft is merged with a colleague's changes to other fields, and needs a review",
+  "example.test.mjs: a page whose daemon is out of touch with the newsroom says so, and lists nobody as here",
+  "line.test.mjs: the text of a loss follows the lock",
+  "lock-control.test.mjs: after Take back on the board, her page says so, and waits with her text (numbers)",
+  "lock-control.test.mjs: after Take back on the board, her page says so, and waits with her text (hashes)",
+  "lock-control.test.mjs: the bar asks before the function load replaces her text, and Cancel changes nothing",
+  "lock-control.test.mjs: the bar asks before a new page replaces her text, and Cancel changes nothing",
+  "lock-control.test.mjs: after she gives the article away, an unread loss of an earlier claim is not named as the cause",
+  "lock-view.test.mjs: a row names the holder without directional marks, and says when that may be outdated",
+  "messages.test.mjs: an outdated text is explained in the element's words",
+  "situations.test.mjs: the elements follow the table: crashed",
+  "situations.test.mjs: the elements follow the table: cutOff",
+  "situations.test.mjs: the elements follow the table: firstIn",
+  "situations.test.mjs: the elements follow the table: minority",
+  "situations.test.mjs: without a live connection, no article is free and nothing is offered",
+  "situations.test.mjs: after Take over anyway, the bar says that she has taken the article, and when she can save",
+  "situations.test.mjs: the warning before Take over anyway mentions unsaved changes",
+  "situations.test.mjs: a pending take-over in a minority says what it will do, and can be withdrawn",
+  "situations.test.mjs: a daemon that is out of touch with the newsroom vouches for neither a free article nor the editor's own",
+  "take-anyway.test.mjs: an outdated Take over leads to the warning, and only the answer to that takes the article",
+  ...inBothModes("writer.test.mjs: a colleague's title is merged into changes that a take-over has left unsaved"),
+  ...inBothModes("writer.test.mjs: an outdated tab merges the other tab's save in the background"),
+  ...inBothModes("writer.test.mjs: after a failed autosave, even a clean merge waits for its button"),
 ];
 
 /** By release, and then by "FILE: NAME", or by the name of a file that cannot be loaded. */

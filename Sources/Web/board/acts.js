@@ -206,7 +206,9 @@ export class Acts {
       lock.reserved && t("{name} has reserved it.", values),
       words.isUnsaved(lock) &&
         (isHere ? t("{name} gets 5 seconds to save first.", values) : t("Unsaved changes would stay on that machine.")),
-      isHere ? t("{name} gets a notice at once.", values) : t("{name} gets a notice when that machine is online again.", values),
+      isHere
+        ? t("{name} gets a notice at once.", values)
+        : t("{name} gets a notice when that machine is online again.", values),
     ];
     const reasonField = field(t("Reason (optional)"), "reason");
     /** @type {(reason: string, offline: boolean) => Promise<void>} */

@@ -110,7 +110,9 @@ const failureText = (failures) =>
 function endText({ stage, problem }) {
   if (stage === "expired") return t("Nobody joined within five minutes. A code also works from another network.");
   if (stage === "tooManyTries")
-    return t("Three tries have failed. If they were not your colleague's, somebody is interfering. Send a code instead.");
+    return t(
+      "Three tries have failed. If they were not your colleague's, somebody is interfering. Send a code instead.",
+    );
   if (problem) return words.withSummary(t("That did not work."), problem);
   return t("Nobody was added. Byline has stopped, or another window is adding a colleague.");
 }

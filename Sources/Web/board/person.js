@@ -39,7 +39,8 @@ export function openPerson(id, board) {
 /** @param {string | undefined} note */
 async function setNote(note) {
   await request("/v1/presence/away", { note });
-  say(note ? t("Colleagues see your note until you next claim an article or wait for one.") : t("Colleagues no longer see your away note."));
+  if (note) say(t("Colleagues see your note until you next claim an article or wait for one."));
+  else say(t("Colleagues no longer see your away note."));
 }
 
 /** @param {Person | undefined} host */

@@ -20,13 +20,16 @@ export function conflictState({ authors = [], own, others = [] }) {
   const count = authors.length;
   if (count <= 2) {
     if (own && name) return t("conflict between your version and {name}'s", { name });
-    return other ? t("conflict between {name}'s version and {other}'s", { name, other }) : t("conflict between two versions");
+    if (other) return t("conflict between {name}'s version and {other}'s", { name, other });
+    return t("conflict between two versions");
   }
   if (!name) return tn("conflict between {count} version", "conflict between {count} versions", count);
   const names = words.list(colleagues);
   return own
-    ? tn("conflict between {count} version, by you and by {names}", "conflict between {count} versions, by you and by {names}", count, { names })
-    : tn("conflict between {count} version, by {names}", "conflict between {count} versions, by {names}", count, { names });
+    ? tn("conflict between {count} version, by you and by {names}",
+        "conflict between {count} versions, by you and by {names}", count, { names })
+    : tn("conflict between {count} version, by {names}",
+        "conflict between {count} versions, by {names}", count, { names });
 }
 
 /**

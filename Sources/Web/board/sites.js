@@ -31,7 +31,9 @@ function showSites(sites, dispatch) {
 function openAddition(dispatch) {
   new Sheet(t("Allow a site")).fill(
     [
-      paragraph(t("Allow only your newsroom's CMS. The site can then ask to see locks, and to claim articles in your name.")),
+      paragraph(
+        t("Allow only your newsroom's CMS. The site can then ask to see locks, and to claim articles in your name."),
+      ),
       field(t("The site's address"), "address", { required: true, inputmode: "url", spellcheck: "false" }),
     ],
     [{ label: t("Allow"), run: ({ address = "" }) => setAllowed(originOf(address), true, dispatch) }],

@@ -170,7 +170,10 @@ const pastOfTenure = ({ article, title, desk, holder, since, end }) => [
 ];
 
 /** @type {(lock: Lock, at: string) => [string, Past]} */
-const pastOfLock = ({ article, title, desk, holder, changes }, at) => [article, { title, desk, by: holder, at, changes }];
+const pastOfLock = ({ article, title, desk, holder, changes }, at) => [
+  article,
+  { title, desk, by: holder, at, changes },
+];
 
 const newsroom = new Newsroom();
 /** @type {{state: NewsroomState | null, room: any}} */

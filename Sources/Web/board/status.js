@@ -33,7 +33,9 @@ export function selectStatus(board) {
   if (connection.code === "unauthorized") return { tone: "bad", text: signedOut };
   if (["away", "refused"].includes(connection.status)) {
     const isSeatDown = isSeat && connection.code === "unavailable";
-    const text = isSeatDown ? words.withSummary(t("Your guest account is not available."), connection.cause ?? "") : unreachable;
+    const text = isSeatDown
+      ? words.withSummary(t("Your guest account is not available."), connection.cause ?? "")
+      : unreachable;
     return { tone: "bad", text, label: t("Try again"), verb: "retry" };
   }
   if (connection.status !== "live" || !daemon) return connecting;

@@ -20,7 +20,9 @@ function period({ holder, since, end }) {
   const isOwn = words.isReader(holder);
   if (!end) return isOwn ? t("You have held it since {time}.", values) : t("{name} has held it since {time}.", values);
   if (!end.at) return isOwn ? t("You held it from {time}.", values) : t("{name} held it from {time}.", values);
-  return isOwn ? t("You held it from {time} until {end}.", values) : t("{name} held it from {time} until {end}.", values);
+  return isOwn
+    ? t("You held it from {time} until {end}.", values)
+    : t("{name} held it from {time} until {end}.", values);
 }
 
 /** @param {End} end */

@@ -11,7 +11,8 @@ globalThis.window = globalThis;
 globalThis.addEventListener = () => {};
 globalThis.matchMedia = () => new EventTarget();
 
-const { needsToast, noticeCards, pageReducer, requestCard, tourCard } = await load(["attention.js", "messages.js", "state.js"]);
+const { needsToast, noticeCards, pageReducer, requestCard, tourCard } =
+  await load(["attention.js", "messages.js", "state.js"]);
 const forGuest = await load("state.js", { isSeat: true });
 
 const lead = "Articles/lead.md";

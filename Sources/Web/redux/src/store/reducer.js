@@ -59,7 +59,8 @@ const withoutEditing = (/** @type {Member} */ member) => omit(omit(member, "edit
 /** @type {(lines: NewsroomState["line"], article: string, waiters: Waiter[]) => NewsroomState["line"]} */
 function withWaiters(lines, article, waiters) {
   if (waiters.length === 0) return removeEntity(lines, article);
-  return isEqualJSON(findEntity(lines, article)?.waiters, waiters) ? lines : putEntity(lines, article, { article, waiters });
+  const isSame = isEqualJSON(findEntity(lines, article)?.waiters, waiters);
+  return isSame ? lines : putEntity(lines, article, { article, waiters });
 }
 
 /** These events carry the article's lock, or none if the article is free. */

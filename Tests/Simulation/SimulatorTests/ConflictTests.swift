@@ -27,6 +27,13 @@ import Testing
         #expect(ForcedConflict(seed: seed).fault == nil)
     }
 
+    /// The holder returns, and renews the claim with the later save before judging the earlier one.
+    @Test func `a holder is told of both colleagues who saved one after the other`() {
+        var options = Options(seed: 2_401_025, policy: .advisory, faults: .all)
+        options.isWorkingWeek = true
+        #expect(Run.play(options).violation == nil)
+    }
+
     @Test func `a tenure survives a restart`() throws {
         let cluster = Cluster.office(3)
         cluster[0].claim(article)

@@ -169,6 +169,8 @@ final class Notices: Checker {
         switch reply {
         case .held(let claim), .pending(let claim): began(claim, host)
         case .batch(let items): for item in items { answered(item.reply, host) }
+        // An agent has left the article to the user, whose claim goes on.
+        case .released(let claim) where claim.isHeld: return
         case .released(let claim):
             if let place = place(of: claim.id, claim.article, host),
                 tenures[host.index]?[place].since == claim.since

@@ -137,7 +137,15 @@ extension ClaimLayer {
     }
 
     private func isOverlap(_ save: Save, with mine: Claim) -> Bool {
-        isDated(save, after: mine) && !revisions.isInWorkingCopy(save, orElse: mine.revision?.name)
+        isDated(save, after: mine) && !revisions.isInWorkingCopy(save, orElse: copy(under: mine))
+    }
+
+    /// Returns the revision that the user's text is assumed to have. A renewed claim carries the
+    /// last known revision, which the text lacks if a colleague saved it during this tenure.
+    private func copy(under mine: Claim) -> Text? {
+        let save = revisions.ledger.saves[mine.article]?.last { $0.revision == mine.revision }
+        let isMissing = save.map { $0.learned > mine.began && isDated($0, after: mine) } == true
+        return isMissing ? nil : mine.revision?.name
     }
 
     /// Returns whether a colleague saved during a tenure. A save is dated when it is reported, so

@@ -319,7 +319,7 @@ let testTargets: [Target] = [
             "LanguageServer", "LocalAPI", "NewsroomAPI", "Node", "Notifications",
             "Replication", "Storage", "TestSupport", "Transport", "TypedNames", "Vocabulary",
             "Wire", "bylined", argumentParser, crypto, logging, lifecycle,
-        ]),
+        ], exclude: ["Commands/day.txt"]),
     tests(
         "Editing/DocumentsTests",
         on: [

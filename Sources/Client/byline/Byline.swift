@@ -35,7 +35,7 @@ struct Byline: AsyncParsableCommand {
                   or give
               4   the claim is pending until a majority acknowledges it (policy quorum)
               5   the daemon is not responding
-              6   unverified: `byline check` cannot confirm that a save is safe, or
+              6   a save cannot be confirmed as safe by `byline check`, or
                   this machine is still offline at the end of `byline status --wait`
               7   a problem was found by `byline doctor`
               64  usage error, such as an article id that contains a newline

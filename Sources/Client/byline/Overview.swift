@@ -55,8 +55,10 @@ struct Overview {
 
     func print() throws {
         let isMember = status.caveat?.isRemoval != true
-        let conflict = "Two texts compete in \(Phrases.list(conflicts)): see `byline conflicts`."
-        let lines = [title] + (isMember ? attention : []) + (conflicts.isEmpty ? [] : [conflict])
+        let conflict =
+            ["There is a conflict in \(Phrases.list(conflicts))."]
+            + [NextStep("list the conflicts", "conflicts")].lines
+        let lines = title + (isMember ? attention : []) + (conflicts.isEmpty ? [] : conflict)
         try Output.lines(lines + [""])
         if isMember {
             // Two blank lines, the last line and the shell's prompt need room too.
@@ -71,7 +73,7 @@ struct Overview {
     /// The lines about all that needs the editor's attention.
     private var attention: [String] {
         let warnings = (status.warningDetails ?? []).filter { $0.code != status.caveat?.code }
-        return fitting(requests + news + alerts.map { Hints.text($0).asSentence }) + missingFolders
+        return fitting(requests + awayNote + news + alerts.map(\.lines)) + missingFolders
             + (warnings.isEmpty ? [] : ["There are warnings: see `byline status`."])
     }
 
@@ -80,23 +82,34 @@ struct Overview {
     }
 
     /// Leaves half of a terminal to the people and the locks.
-    private func fitting(_ news: [String]) -> [String] {
-        guard let screen else { return news }
+    ///
+    /// - Parameter news: the lines of each message.
+    private func fitting(_ news: [[String]]) -> [String] {
+        guard let screen else { return news.flatMap(\.self) }
         var shown = news.prefix(screen.lines / 2)
-        while shown.count > 1, height(of: shown) > screen.lines / 2 - 2 { shown.removeLast() }
+        while shown.count > 1, height(of: shown.joined()) > screen.lines / 2 - 2 {
+            shown.removeLast()
+        }
         let more = news.count - shown.count
-        return shown
+        return shown.flatMap(\.self)
             + (more > 0 ? ["And \(more) more: see `byline notices` and `byline watch`."] : [])
     }
 
     /// The newest first.
-    private var news: [String] {
+    private var news: [[String]] {
         let now = Clock.now()
         Output.keepWhole(notices.compactMap(\.article))
         return notices.reversed().map { notice in
-            notice.at.map { "\($0.minute(now: now)): \(Hints.text(notice))." }
-                ?? Hints.text(notice).asSentence
+            let time = notice.at.map { "\($0.minute(now: now)): " } ?? ""
+            return [time + notice.localText.asSentence] + notice.nextSteps.lines
         }
+    }
+
+    private var awayNote: [[String]] {
+        let own = members.filter { $0.isSelf || $0.isOwn }
+        guard let away = own.lazy.compactMap(\.away).first else { return [] }
+        let clear = NextStep("remove it", "away", options: "--clear")
+        return [["You have an away note: \"\(away.note)\"."] + [clear].lines]
     }
 
     private var missingFolders: [String] {
@@ -123,32 +136,38 @@ struct Overview {
         }
     }
 
-    private var title: String {
-        if let caveat = status.caveat { return "\(status.name): \(caveat.text)." }
+    private var title: [String] {
+        if let caveat = status.caveat { return [status.name, caveat.text.asSentence] }
         let isAlone = status.connectivity == .alone && status.members > 1 && status.peers == 0
-        return isAlone ? "\(status.name): you are alone in the office." : status.name
+        return [status.name] + (isAlone ? ["You are alone in the office."] : [])
     }
 
-    private var requests: [String] {
+    private var requests: [[String]] {
         let words = Wording(naming: members)
         let mine = locks.filter { $0.holder.isSelf && $0.state != .pending }
         Output.keepWhole(mine.map(\.article))
-        var lines: [String] = []
+        var lines: [[String]] = []
         for lock in mine {
             if lock.state == .unverified && status.connectivity == .alone {
-                let check = "byline check " + lock.article.quotedForShell
-                lines.append("\(lock.article) is unverified: see `\(check)`.")
+                lines.append(
+                    ["Byline cannot confirm that you still hold \(lock.article)."]
+                        + [NextStep("see why", "why", lock.article)].lines)
             }
             for waiter in lock.line where waiter.asks {
                 let request = lock.article + (waiter.message.map { ", \"\($0)\"" } ?? "")
                 let time = waiter.askedAt.map { "\($0.minute(now: Clock.now())): " } ?? ""
                 let asker = words.name(waiter.who)
-                lines.append("\(time)\(asker) would like \(request) (see `byline answer`).")
+                lines.append(
+                    ["\(time)\(asker) would like \(request)."]
+                        + NextStep.answers(to: waiter.who, about: lock).lines)
             }
+            lines += Phrases.promises(about: lock, in: words).map { [$0] }
         }
         for lock in locks {
             guard let place = lock.line.firstIndex(where: \.who.isSelf) else { continue }
-            lines.append("You are number \(place + 1) in line for \(lock.article).")
+            lines.append(
+                ["You are number \(place + 1) in line for \(lock.article)."]
+                    + Phrases.promises(about: lock, in: words))
         }
         return lines
     }

@@ -812,7 +812,7 @@ paths:
       description: |
         They report lost locks (`lost`), answers (`answered`), two saves from one revision (`revisionForked`), a colleague's work on an article that this editor keeps (`overlapped`), changes to this member's role or membership (`promoted`, `removed`, `rekeyed`) and, for admins, keys that two machines use (`cloned`) and uses of the recovery code. Those notices survive restarts.
 
-        Two more kinds end with their lock, or at a restart. `given` reports an article that a colleague handed over unasked and without a note, and also ends when a program opens or saves the article. `missed` reports a person's request that this daemon answered with `busy`, and also ends when that person asks again.
+        Two more kinds end with their lock, or at a restart. `given` reports an article that has come to this editor without a note, while no session was waiting for it. It also ends when a program opens or saves the article. `missed` reports a person's request that this daemon answered with `busy`, and also ends when that person asks again.
 
         For a fork, each of its two editors gets one `revisionForked`, and a machine keeps up to 1,024 of them. A claim carries only its last save, so the notice may be missed if a third editor continued one of the texts before the machines met, if one editor's save replaced the other's and was then continued, or if over 30 saves followed. It may be false after an undo that this machine never learned of. For a folder's file, only two saves with the same base are reported.
       responses:
@@ -1482,6 +1482,11 @@ components:
         asks: { type: boolean, description: Whether the member has asked the holder and has no answer yet }
         message: { type: string, description: 'The message of that request, for the holder and the asker' }
         askedAt: { $ref: '#/components/schemas/Time', description: 'When that request arrived, for the holder' }
+        expectedAt:
+          $ref: '#/components/schemas/Time'
+          description: >-
+            When the holder expects to finish, after the answer `later`. Only the holder and the asker get it, until
+            that time has passed or their daemon restarts.
     LockRequest:
       description: A claim. Null is the same as absent.
       type: object

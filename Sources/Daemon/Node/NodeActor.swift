@@ -140,7 +140,7 @@ public actor NodeActor {
         guard let writeBegan, clock.awake - writeBegan > NodeLimits.diskStall else { return nil }
         return DaemonWarning(
             .diskStalled,
-            "the disk that holds this daemon's home has not finished a write for several seconds; "
+            "the disk that holds the data directory has not finished a write for several seconds; "
                 + "check the disk or file server, and the kernel's log")
     }
 

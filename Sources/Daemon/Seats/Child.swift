@@ -52,7 +52,7 @@ package enum Child {
             error: .discarded)
         guard result.terminationStatus.isSuccess else {
             throw (try? APICoding.decode(APIError.self, from: Data(result.standardOutput)))
-                ?? APIError(.failed, "the seat's program ended unexpectedly; try again")
+                ?? APIError(.failed, "the guest account's program ended unexpectedly; try again")
         }
         return try APICoding.decode(Answer.self, from: Data(result.standardOutput))
     }

@@ -183,7 +183,7 @@ package final class Gateway: Service {
         guard view.includes(seat.member) else {
             throw APIError(.failed) {
                 $0.t(
-                    "{name} is no longer a member; remove the seat, and add it again.",
+                    "{name} is no longer a member. Remove the guest account, and add it again.",
                     ["name": seat.name])
             }
         }

@@ -90,8 +90,8 @@ struct GuestRoutes: PageGate {
 
     private static func notAllowed(_ origin: String) -> APIError {
         .forbidden(
-            "pages of \"\(origin.prefix(64))\" may not use a seat; to allow them, add the origin "
-                + "to the setting `allow-origin` on the seat's host")
+            "pages of \"\(origin.prefix(64))\" may not use a guest account; to allow them, add the origin "
+                + "to the setting `allow-origin` on the machine that hosts it")
     }
 
     // MARK: Signing in
@@ -108,7 +108,7 @@ struct GuestRoutes: PageGate {
         }
         guard let result else {
             throw APIError(.unauthorized) {
-                $0.t("This link has been used, or has expired; ask your colleague for a new one.")
+                $0.t("This link has been used, or has expired. Ask your colleague for a new one.")
             }
         }
         return result
@@ -177,7 +177,7 @@ struct GuestRoutes: PageGate {
             end()
             _ = try await table.admit(request.token)
             throw APIError(.unavailable) {
-                $0.t("Your seat was stopped during the request; try again.")
+                $0.t("Your guest account was stopped during the request. Try again.")
             }
         }
     }

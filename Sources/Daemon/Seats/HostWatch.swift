@@ -66,7 +66,8 @@ actor HostWatch {
 
     private static var silent: APIError {
         APIError(.unavailable) {
-            $0.t("Byline on your seat's host does not answer; try again in a moment.")
+            $0.t(
+                "The machine that hosts your guest account does not answer. Try again in a moment.")
         }
     }
 }
@@ -86,7 +87,8 @@ extension Protection {
             case (true, let name?):
                 words.t("Byline cannot watch {folder} for you.", ["folder": name])
             case (true, nil): words.t("Byline cannot watch the folders for you.")
-            case (false, _): words.t("Byline has a problem on the machine that serves you.")
+            case (false, _):
+                words.t("Byline has a problem on the machine that hosts your guest account.")
             }
         return words.join([cause, words.t("Tell your administrator.")])
     }

@@ -49,7 +49,7 @@ actor SeatDaemon {
         guard requests < SeatLimits.requestsPerSeat else {
             throw APIError(.limit) {
                 $0.t(
-                    "This seat has {limit} requests and streams already; close some tabs.",
+                    "Your guest account has reached its limit of {limit} connections. Close some tabs.",
                     ["limit": "\(SeatLimits.requestsPerSeat)"])
             }
         }
@@ -85,7 +85,7 @@ actor SeatDaemon {
     private func launch(_ arguments: [String]) -> Task<Void, any Error> {
         let process = Task { [home, name, logger] in
             let cause = await Child.serve(["--home", home.state] + arguments + ["seat"]) {
-                logger.warning("the seat of \(name): \($0)")
+                logger.warning("the guest account of \(name): \($0)")
             }
             self.process = nil
             self.start = nil
@@ -112,10 +112,10 @@ actor SeatDaemon {
         }
         process.cancel()
         let cause = await process.value
-        logger.error("the seat of \(name) does not start: \(cause)")
+        logger.error("the guest account of \(name) does not start: \(cause)")
         throw APIError(.unavailable) {
             $0.t(
-                "Your seat does not start; ask the colleague who looks after its host to read the "
+                "Your guest account does not start. Ask the colleague who hosts it to read the "
                     + "log.")
         }
     }

@@ -14,7 +14,7 @@ internal import SystemAccess
 /// waits in line. A gateway that dies is restarted, and `byline status` warns while that fails.
 package actor SeatHost: Service {
     static let disabled = APIError(
-        .failed, "seats are disabled on this machine; run `byline seats enable`")
+        .failed, "guest accounts are disabled on this machine; run `byline seats enable`")
 
     private let home: HomeLocation
     private let files: SeatFiles
@@ -43,7 +43,7 @@ package actor SeatHost: Service {
 
     /// A warning for the administrator while the gateway does not run.
     package nonisolated var warning: String? {
-        problem.withLock { $0 }.map { "guests cannot use their seats: \($0)" }
+        problem.withLock { $0 }.map { "guests cannot use their accounts: \($0)" }
     }
 
     package func run() async throws {
@@ -147,7 +147,7 @@ package actor SeatHost: Service {
             return
         }
         throw APIError.forbidden(
-            "seats need the policy advisory: under quorum every member votes, so this machine "
+            "guest accounts need the policy advisory: under quorum every member votes, so this machine "
                 + "would hold its guests' votes too. Give each colleague a machine with Byline")
     }
 

@@ -65,7 +65,7 @@ final class SeatStore: Sendable {
 
     private static var signedOut: APIError {
         APIError(.unauthorized) {
-            $0.t("This browser is not signed in, or no longer; ask your colleague for a new link.")
+            $0.t("This browser is not signed in. Ask your colleague for a new link.")
         }
     }
 }

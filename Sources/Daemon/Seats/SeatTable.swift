@@ -33,13 +33,15 @@ actor SeatTable {
         let view = try await host.view()
         let seat = try store.seat(of: token)
         guard view.includes(seat.member) else {
-            throw APIError(.unauthorized) { $0.t("Your seat has been removed from the newsroom.") }
+            throw APIError(.unauthorized) {
+                $0.t("Your guest account has been removed from the newsroom.")
+            }
         }
         guard !view.status.cutOff else {
             throw APIError(.unavailable) {
                 $0.t(
-                    "Your seat's host is cut off from the newsroom, so a colleague may be editing "
-                        + "too; wait until it is back.")
+                    "The machine that hosts your guest account is offline, so a colleague may be editing "
+                        + "too. Wait until it is back.")
             }
         }
         return (seat, view)
@@ -137,14 +139,14 @@ actor SeatTable {
         guard store.registry.seat(called: name) == nil, !changing.contains(name.lowercased()) else {
             throw APIError(.failed) {
                 $0.t(
-                    "{name} has a seat already; give her a new link, or choose another name.",
+                    "{name} already has a guest account. Make a new link for it, or choose another name.",
                     ["name": name])
             }
         }
         guard store.registry.seats.count + changing.count < SeatLimits.seats else {
             throw APIError(.limit) {
                 $0.t(
-                    "This machine has {limit} seats already; remove one, or add a host.",
+                    "This machine already hosts {limit} guest accounts. Remove one, or use another machine.",
                     ["limit": "\(SeatLimits.seats)"])
             }
         }
@@ -169,7 +171,7 @@ actor SeatTable {
         guard let seat = registry.seat(called: name.normalFormC) else {
             throw APIError(
                 .noEditor,
-                "this machine has no seat for \"\(name.prefix(64))\"; see `byline seats list`"
+                "this machine has no guest account for \"\(name.prefix(64))\"; see `byline seats list`"
             )
         }
         try store.change { $0.revoke(seat.member) }
@@ -197,7 +199,7 @@ actor SeatTable {
         let view = try await host.view(isFresh: true)
         guard code != nil || view.isAdmin else {
             throw APIError.forbidden(
-                "only an admin can add a seat without an invite code; ask one for a code, and run "
+                "only an admin can add a guest without an invite code; ask one for a code, and run "
                     + "`byline seats add --with-code`")
         }
         let invite = InviteRequest(expiresSeconds: UInt64(2 * SeatLimits.startSeconds))

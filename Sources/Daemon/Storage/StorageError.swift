@@ -46,19 +46,19 @@ extension StorageError: CustomStringConvertible {
         switch self {
         case .noNewsroom(let home):
             "no newsroom in \(home): run `byline init` or `byline join` first, or choose another "
-                + "home with --home"
+                + "data directory with --home"
         case .holdsNewsroom(let home, let newsroom):
-            "\(home) already belongs to the newsroom \(newsroom): choose another home with --home"
+            "\(home) already belongs to the newsroom \(newsroom): choose another data directory with --home"
         case .notADirectory(let path):
-            "\(path) is not a directory: move that file aside, or choose another home with --home"
+            "\(path) is not a directory: move that file aside, or choose another data directory with --home"
         case .exposed(let file): file.description
         case .locked(let home, let pid):
             "\(home) is in use by \(pid.map { "the process \($0)" } ?? "another process"): "
-                + "stop it first, or choose another home with --home"
+                + "stop it first, or choose another data directory with --home"
         case .lockedElsewhere(let home, let machine):
             """
             \(home) is in use on \(machine), and serves one machine at a time: log out there, or \
-            choose a home on a local disk with --home, and join with a code from `byline invite`
+            choose a data directory on a local disk with --home, and join with a code from `byline invite`
             """
         case .file(let error): Self.description(of: error)
         case .keyMissing(let path): "the identity key \(path) is missing: \(Self.recoverKey)"
@@ -67,13 +67,13 @@ extension StorageError: CustomStringConvertible {
         case .otherKey(let path, let holds):
             """
             \(path) already holds the key of \(holds), and keys are never replaced: use that \
-            identity, or choose another home with --home
+            identity, or choose another data directory with --home
             """
         case .otherMember(let path, let holds):
             "\(path) belongs to the member \(holds), not to the identity key beside it: "
                 + "restore a matching database and key"
         case .otherNewsroom(let path, let holds):
-            "\(path) belongs to the newsroom \(holds): select that newsroom's home with --home"
+            "\(path) belongs to the newsroom \(holds): select that newsroom's data directory with --home"
         case .empty(let path):
             "\(path) is empty: if `byline init` or `byline join` was interrupted, run it again. "
                 + "Otherwise it is damaged. \(Self.recoverDatabase)"
@@ -82,7 +82,7 @@ extension StorageError: CustomStringConvertible {
         case .foreign(let path): "\(path) is not a Byline database. \(Self.recoverDatabase)"
         case .newer(let path):
             "\(path) was written by a newer Byline. Nothing was changed: install that version "
-                + "again, or choose another home with --home"
+                + "again, or choose another data directory with --home"
         case .oldSQLite(let path, let version):
             "\(path) needs SQLite 3.37 or later, but this system has \(version). Nothing was "
                 + "changed: install that version of libsqlite3, or upgrade the system"
@@ -123,13 +123,13 @@ extension StorageError: CustomStringConvertible {
         switch code {
         case .noSpace, .diskQuotaExceeded: "free space on that disk, then try again"
         case .readOnlyFileSystem, .permissionDenied, .notPermitted, .noSuchFileOrDirectory:
-            "make it writable for this user, or choose another home with --home"
+            "make it writable for this user, or choose another data directory with --home"
         case .noLocks, .notSupported, .noFunction:
             """
             that file system does not support locks (for example, NFS without its lock service): \
-            choose a home on a local disk with --home
+            choose a data directory on a local disk with --home
             """
-        default: "check that disk, or choose another home with --home"
+        default: "check that disk, or choose another data directory with --home"
         }
     }
 
@@ -139,11 +139,11 @@ extension StorageError: CustomStringConvertible {
         + "`byline recover` and the newsroom's recovery code"
 
     private static let recoverKey =
-        "restore it from a backup, or move the whole home aside and run `byline join` with a new "
+        "restore it from a backup, or move the whole data directory aside and run `byline join` with a new "
         + "code. \(withoutAdmin)"
 
     private static let recoverDatabase =
         "Nothing was changed, and the identity key is untouched. Move that file (with its -wal "
         + "and -shm) aside, then restore it from a backup, or run `byline join` with a new "
-        + "code, which lists the locks that are gone. \(withoutAdmin)"
+        + "code, which lists the locks that were lost. \(withoutAdmin)"
 }

@@ -42,7 +42,8 @@ struct Daemon {
         let repository = try home.repository()
         if let backup = repository.backup {
             logger.notice(
-                "upgraded this home to the current format; the old files are in \(backup)")
+                "upgraded this data directory to the current format; the old files are in \(backup)"
+            )
         }
         let boot = try repository.load(member: home.identity.member, newsroom: home.newsroom)
         let recorder = try options.record.map {

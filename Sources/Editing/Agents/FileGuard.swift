@@ -109,7 +109,7 @@ public struct FileGuard: Sendable {
         case .openOutside(let outside):
             return
                 "\(article) may be open outside Byline, in \(outside.program); do not edit it, and "
-                + "ask the user to have it closed, or to delete the marker that a crash has left"
+                + "ask the user to have it closed, or to delete the lock file that a crash has left"
         case .changed: return "\(article) has changed; read it again before you edit it"
         case .unconfirmed(let outcome):
             return "the lock on \(article) cannot be confirmed (\(outcome.rawValue)); do not edit "

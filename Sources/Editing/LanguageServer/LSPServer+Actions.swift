@@ -16,7 +16,7 @@ extension LSPServer {
             guard !file.showsBars else {
                 // Its state shows a success.
                 guard answer.outcome == .refused else { return }
-                let hasButton = view(of: file).holderState == .unreachable
+                let hasButton = view(of: file).holderState?.offers.contains(.takeAnyway) == true
                 let advice = mayRepeat && !hasButton ? words.t("To do so, choose it again.") : nil
                 return show(words.join([answer.editorText ?? answer.text, advice]), as: .warning)
             }

@@ -52,7 +52,7 @@ function emptyText({ query, folders, documents }, { isPath, deleted }) {
   }
   if (isSeat || !folders?.length)
     return t("Your newsroom's articles appear here, each with the colleague who is working on it.");
-  if (folders.some(({ unnamed }) => unnamed)) return t("Your articles appear here when your folder is repaired.");
+  if (folders.some(({ unnamed }) => unnamed)) return t("Your folder has a problem, so its articles are not shown.");
   if (folders.some(({ state }) => state === "unavailable"))
     return t("Your articles appear here when your folder is back.");
   return t("Your folder has no articles yet. Save a document there, and it appears here.");

@@ -16,7 +16,7 @@ import * as words from "./words.js";
 
 const extensionAdvice = t(
   "LibreOffice lacks Byline's extension. With it, LibreOffice shows who holds an article, saves " +
-    "for you at a hand-over, and follows a colleague's saves. Ask for the package byline-libreoffice.",
+    "for you at a hand-over, and reloads when a colleague saves. Ask for the package byline-libreoffice.",
 );
 
 /**
@@ -131,7 +131,7 @@ export class FolderChooser {
    */
   #wait(candidates) {
     for (const place of candidates) this.#dispatch("board/dismissed", offerKey(place));
-    say(t("This page offers the folder when it arrives. Until then, its articles are not protected."));
+    say(t("When the folder appears on this machine, you can choose it here. Until then, its articles are not protected."));
   }
 }
 

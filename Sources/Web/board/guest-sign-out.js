@@ -41,8 +41,8 @@ export async function finishSignOuts() {
       showGate(
         t(
           "Signing out is not finished, because Byline cannot be reached. Your newsroom's CMS may still be " +
-            "signed in to Byline in this browser. This page keeps trying. If you close it, open it again " +
-            "before somebody else uses the CMS here.",
+            "signed in to Byline in this browser. This page keeps trying. Keep it open until you are signed out. " +
+            "Otherwise the next person could use the CMS in your name.",
         ),
       );
       await new Promise((resolve) => setTimeout(resolve, retryDelay));

@@ -85,7 +85,7 @@ function show(found, map) {
     make("li", { class: fault && "fault", text: words.sentence(editorText ?? text) })));
   const hasSymbols = (map?.length ?? 0) > inWords || narrow.matches;
   const caption = hasSymbols
-    ? t("Each row shows how that member hears the member with the column's number.")
+    ? t("Each cell shows how messages reach the machine on the left from the one with the number above.")
     : t("Each row shows how that member hears the others.");
   setText(byID("link-caption"), map ? caption : "");
   fill("link-table", map ? [table(map, hasSymbols)] : []);

@@ -52,8 +52,8 @@ export function openRename(self, members) {
 }
 
 const promotionFacts = [
-  t("Only removing the member undoes this."),
-  t("A new admin cannot remove a more senior admin's machine, even if it is lost. Keep the recovery sheet for that."),
+  t("To undo this, you have to remove the member."),
+  t("Keep the recovery sheet. A new admin needs it to remove an earlier admin's lost machine."),
 ];
 
 /**

@@ -53,7 +53,7 @@ function uninvitedCards({ uninvited, members }, dispatch) {
       key: "uninvited",
       kind: "note",
       headline: t("Still to be invited from the old newsroom: {names}.", { names: words.list(names) }),
-      advice: t("Colleagues are not protected from one another until all of them have moved."),
+      advice: t("Until everybody has joined the new newsroom, two people can edit the same article without a warning."),
       choices: [{ label: t("OK"), verb: "seen", run: () => keepUninvited(null, dispatch) }],
     },
   ];

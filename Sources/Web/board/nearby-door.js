@@ -86,8 +86,8 @@ function namesakeView(editor = "") {
   const machines = words.namesakes(editor).map(words.machine);
   if (machines.length === 0) return null;
   const text = t(
-    "The newsroom already has {machines}. If the new machine replaces an old one, remove that afterwards: " +
-      "click the colleague's initial, then Remove. If this is somebody else, ask for another name.",
+    "The newsroom already has {machines}. If the new machine replaces an old one, remove the old one " +
+      "under People afterwards. If this is somebody else, ask for another name.",
     { machines: words.list(machines) },
   );
   return news(text, "finding");

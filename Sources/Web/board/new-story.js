@@ -22,7 +22,7 @@ export function openNewStory(board, find) {
   const suggestion = isPath(query) || existingArticle(board(), query) ? "" : query;
   const about = t(
     "A story stays yours until you release it, even while you are offline. " +
-      "It has no file, so this protects no document.",
+      "This tells colleagues that the story is yours. It does not lock any file.",
   );
   const reserve = async (/** @type {Record<string, string>} */ { name = "", ...details }) => {
     const story = plain(name);

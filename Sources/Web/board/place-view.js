@@ -46,7 +46,7 @@ export function placeView(place, wanted) {
   const effects = [
     replaces && t("Byline will watch it instead of {path}.", { path: replaces }),
     leftover &&
-      t("Byline will delete the file {path}, which it made earlier. No colleague uses that.", { path: leftover }),
+      t("Byline will delete the file {path}, which it made earlier. No colleague needs it.", { path: leftover }),
   ].filter(Boolean);
   return make(
     "form",

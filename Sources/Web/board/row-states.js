@@ -102,7 +102,7 @@ export function lockState(lock, board) {
     lock.reserved && tc("an article's state", "reserved"),
     changesState(lock, board),
     awaitsMajority(lock, board) &&
-      t("your claim waits until most machines confirm it; the holder then gets no time to save"),
+      t("you get it when most machines agree, and the holder cannot save first"),
     lock.note && words.quoted(lock.note),
     ...(lock.holder.self && lock.handover ? handoverFacts(lock.handover) : []),
     placeInLine(lock.line),

@@ -18,7 +18,7 @@ import * as words from "./words.js";
 export function leftBehind({ colleagues, articles, guests, guestArticles }) {
   return [
     colleagues > 0 &&
-      t("Colleagues are not protected from one another until all of them have moved."),
+      t("Until everybody has joined the new newsroom, two people can edit the same article without a warning."),
     articles.length > 0 && t("Your articles are released: {articles}.", { articles: words.someArticles(articles) }),
     guests.length > 0 && t("Your guests lose their access: {names}.", { names: words.list(guests) }),
     guestArticles.length > 0 &&

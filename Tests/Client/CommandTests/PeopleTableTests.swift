@@ -41,7 +41,8 @@ import Testing
             ])
         #expect(
             rows(members, isCutOff: true).dropFirst().prefix(3) == [
-                "Mia|away: \"lunch\"|", "Ada|unreachable: \"stadium\"|", "Grace|unreachable|",
+                "Mia|away: \"lunch\"|", "Ada|last seen \(time): \"stadium\"|",
+                "Grace|last seen \(time)|",
             ])
     }
 
@@ -57,9 +58,39 @@ import Testing
             ])
     }
 
+    private func lines(_ members: [Presence], within width: Int) -> [String] {
+        let table = PeopleTable(members, isCutOff: false, now: Self.now)
+        return Table.lines(nil, table.rows(of: table.people), within: width)
+    }
+
+    @Test(arguments: [60, 80])
+    func `a long row removes neither another person's note nor a time`(width: Int) {
+        let file = "Articles/the-council-approves-the-budget-after-a-long-night-of-debate.odt"
+        let members = [
+            member("Ada", .gone, editing: [file]), member("Mia", away: "lunch, back at 14:00"),
+            member("Tom", .gone, away: "at the stadium", editing: ["derby"]),
+        ]
+        let shown = lines(members, within: width)
+        #expect(shown[0].hasSuffix("away: \"lunch, back at 14:00\""), "\(shown)")
+        #expect(shown[1].contains("last seen \(time)"), "\(shown)")
+        #expect(shown[2].contains("\"at the stad") && shown[2].hasSuffix("derby"), "\(shown)")
+        #expect(shown.allSatisfy { $0.cells <= width }, "\(shown)")
+    }
+
+    @Test(arguments: [20, 30, 40])
+    func `shortened names still tell people and machines apart`(width: Int) {
+        let members = [
+            member("Alexandria Montgomery", on: "newsroom-laptop-1"),
+            member("Alexandria Montgomery", on: "newsroom-laptop-2"),
+            member("Alexandria Montague-Smith"), member("Alexandria Montague-Jones"),
+        ]
+        #expect(Set(lines(members, within: width)).count == members.count)
+    }
+
     @Test(arguments: [
-        (LockState.held, false, "reserved, offline"), (.orphaned, false, "orphaned, reserved"),
-        (.unverified, true, "unverified, reserved, unreachable"),
+        (LockState.held, false, "reserved, offline"),
+        (.orphaned, false, "reserved, offline, may be claimed"),
+        (.unverified, true, "reserved"), (.unverified, false, "reserved, not confirmed"),
     ])
     func `a lock's warnings survive in any width`(state: LockState, isCutOff: Bool, status: String)
     {

@@ -32,11 +32,11 @@ import Testing
             ),
             (
                 104,
-                "…/council-approves-the-budget.odt|Alexandria Montgomery (you)|14:40|"
-                    + "unsaved, idle 12 min"
+                "…/council-approv…-the-budget.odt|Alexandria Montgomery (you)|14:40|"
+                    + "unsaved, idle 12 min|Council app…"
             ),
-            (71, "…/council-approves-the-budget.odt|Alexandria Montgomery (you)|unsaved"),
-            (55, "…/counci…dget.odt|Alexandria Montgomery (you)|unsaved"),
+            (71, "…/council-…udget.odt|Alexandria Mo… (you)|14:40|unsaved, idle 12 min"),
+            (55, "…/council-ap…-budget.odt|Alexandria Mo… (you)|unsaved"),
             (20, "…/coun…t.odt|Alexandria … (you)|unsaved"),
         ] as [(Int?, String)])
     func `a table gives up one thing after another, but never a warning`(width: Int?, line: String)

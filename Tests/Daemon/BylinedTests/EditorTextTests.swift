@@ -91,17 +91,20 @@ import Testing
             $0.message = "the daemon; `ls`"
         }
         #expect(
-            wording.text(of: event) == #"Grace declines to hand over a.md, "the daemon; `ls`"."#)
+            wording.text(of: event)
+                == #"Grace declined your request for a.md, saying "the daemon; `ls`"."#)
     }
 
     @Test func `a message names the folder or the editor's machine only if there are several`() {
         let event = Event(.asked, "") { $0.by = grace }
-        #expect(wording.text(of: event) == "Grace would like a.md. You keep it unless you give it.")
+        #expect(
+            wording.text(of: event) == "Grace would like a.md. You keep it unless you hand it over."
+        )
         let larger = Wording(
             about: "News/a.md", members: [("Grace", "host-2"), ("Grace", "laptop")],
             folders: ["News", "Sport"])
         #expect(larger.text(of: event)?.hasPrefix("Grace on host-2 would like News/a.md.") == true)
-        #expect(wording.text(of: LockAnswer(.free, "", lock: nil)) == "a.md is free.")
+        #expect(wording.text(of: LockAnswer(.free, "", lock: nil)) == "Nobody holds a.md.")
     }
 
     @Test(arguments: ["ნინო", "de Vries"])
@@ -110,7 +113,7 @@ import Testing
         let giver = Holder(member: "aa", editor: editor, device: "desk", isSelf: false)
         #expect(
             wording.text(of: Event(.given, "") { $0.by = giver })
-                == "\(editor) handed a.md over to you.")
+                == "\(editor) gave a.md to you.")
     }
 
     @Test func `a Georgian word gets no capital`() {

@@ -53,7 +53,7 @@ import Testing
         let event = try #require(scene.views.event(.blocked(scene.claim)))
         let time = try #require(event.textTime)
         let later = Timestamp(milliseconds: time.at.milliseconds + 200_000_000)
-        #expect(time.localize(event.text, now: later).contains("since \(time.at.dayAndMinute) ("))
+        #expect(time.localize(event.text, now: later).contains("since \(time.at.dayAndMinute))"))
         let note = "e\u{301} \(time.at.minute(now: time.at)) "
         let words = Wording(terminalAbout: "", now: time.at)
         let text = { (words: Wording) in "\(note)at \(words.time(time.at))." }
@@ -68,7 +68,7 @@ import Testing
         let first = views.initialEvents([EventFilter()], of: daemon, isGap: false)
         #expect(first.map(\.name) == [.snapshot, .caughtUp])
         #expect(first[0].text.contains("Editor 0 (you)"))
-        #expect(first[0].text.hasSuffix("; held: budget (Editor 1)"))
+        #expect(first[0].text.hasSuffix(". Held: budget (Editor 1)"))
         #expect(first[0].locks?.count == 1 && first[0].presence?.count == 3)
         #expect(first[0].daemon == daemon)
     }

@@ -52,7 +52,7 @@ import Testing
         }
         #expect(report.codes == (isLocked ? ["no-daemon"] : ["no-daemon", "copied-key"]))
         let fix = try #require(report.findings.last?.fix)
-        #expect(fix.contains("desk-2") && fix.lowercased().contains("keep the home"))
+        #expect(fix.contains("desk-2") && fix.lowercased().contains("keep the directory"))
     }
 
     @Test func `a read-only disk comes before the advice to start the daemon`() throws {

@@ -36,7 +36,8 @@ import Testing
     @Test(arguments: errors)
     func `every storage error names the path and a remedy`(_ error: StorageError) {
         let remedies = [
-            "run `", "choose another", "choose one", "choose a home", "move that file", "stop it",
+            "run `", "choose another", "choose one", "choose a data directory", "move that file",
+            "stop it",
             "free space", "make it writable", "restore it", "restore a matching", "check that disk",
             "select that newsroom", "install that", "close whatever", "start the",
         ]

@@ -20,7 +20,7 @@ import Testing
             .syncthing, [.vim, program], grace(.open), ada(.take, .open), grace(.wait),
             ada(.type, .save, .type, .save), restarts ? grace(.restartWatcher) : [], ada(.close),
             grace(.type, .saveAnyway))
-        #expect(result.texts(of: 1).contains { $0.contains("reload the file") })
+        #expect(result.texts(of: 1).contains { $0.contains("Reload the file") })
         #expect(result.texts(of: 1).last?.contains("over the version that") == true)
         #expect(
             result.texts(of: 0).last?.contains("over your version") == true && result.forks == 2)

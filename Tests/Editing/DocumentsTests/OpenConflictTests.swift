@@ -168,7 +168,7 @@ import Testing
             .nfs, [.vim, .vim], grace(.open, .type, .save), ada(.open, .type, .saveAnyway, .close),
             grace(.type, .saveAnyway))
         #expect(result.rivals.map { $0.map(\.text) } == [[2], [2]])
-        #expect(result.rivals[0].first?.label.hasPrefix("your text") == true)
+        #expect(result.rivals[0].first?.label.hasPrefix("your version") == true)
         #expect(result.rivals[0].first?.base == 1)
     }
 
@@ -205,7 +205,7 @@ import Testing
 
     @Test func `an overwrite before the holder's first save names both texts`() {
         let result = play(.nfs, [.vim, .vim], grace(.open, .type), ada(.sed))
-        #expect(result.rivals[1].first?.label.hasPrefix("the text that you had") == true)
+        #expect(result.rivals[1].first?.label.hasPrefix("the version that you had") == true)
     }
 
     @Test func `three editors who save while apart have two texts to resolve`() {

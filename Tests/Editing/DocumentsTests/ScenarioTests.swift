@@ -79,7 +79,7 @@ import Testing
             ada(.open, .type, .save, .close, .power), ada(.power, .home))
         #expect(result.forks == 2)
         #expect(result.texts(of: 0).contains { $0.contains("you saved story.md without its lock") })
-        #expect(result.texts(of: 1).contains { $0.contains(".md beside it has your text") })
+        #expect(result.texts(of: 1).contains { $0.contains(".md beside it has your version") })
     }
 
     @Test(

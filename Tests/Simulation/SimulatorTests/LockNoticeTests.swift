@@ -55,11 +55,32 @@ import Testing
         #expect(notices == [])
     }
 
-    @Test(arguments: ["ask", "wait", "note"])
-    func `a hand-over that was requested, or has a note, leaves none`(cause: String) throws {
+    @Test(arguments: [true, false], [true, false])
+    func `a requested article leaves a notice until it is opened`(asks: Bool, isGiven: Bool) {
         claim(by: grace)
-        if cause == "ask" { ada.ask(for: article, within: .seconds(30)) }
-        if cause == "wait" { ada.wait(for: article) }
+        if asks { ada.ask(for: article, within: .seconds(30)) } else { ada.wait(for: article) }
+        cluster.run(.seconds(1))
+        if isGiven { grace.give(article, to: ada) } else { grace.release(article) }
+        #expect(notices == [.turn(giver: grace.member)])
+        ada.ask(.openSession(tab))
+        ada.claim(article, in: tab)
+        #expect(notices == [])
+    }
+
+    @Test(arguments: [true, false])
+    func `an offline holder's article leaves a notice unless the user takes it`(takes: Bool) {
+        claim(by: grace)
+        ada.wait(for: article)
+        if takes { ada.take(article) } else { cluster.crash(1) }
+        cluster.run(.seconds(40))
+        #expect(notices == (takes ? [] : [.turn(giver: nil)]) && ada.maySave(article))
+    }
+
+    @Test(arguments: ["session", "note"])
+    func `a hand-over to a waiting session, or with a note, leaves none`(cause: String) throws {
+        claim(by: grace)
+        ada.ask(.openSession(tab))
+        ada.wait(for: article, session: cause == "session" ? tab : nil)
         cluster.run(.seconds(1))
         let note = cause == "note" ? try Text("over to you", limit: 20) : nil
         grace.ask(.give(article, ada.member, note: note))

@@ -73,7 +73,7 @@ def test_the_lines_work_when_pasted_at_once_and_the_log_shows_the_protocol(loopb
         eventually(f"the log has {line}", lambda line=line: re.search(line, enter("cat ada.log")))
     assert not re.search("PrivateKey|sl-service", enter("cat ada.log"))
     second = enter("byline invite --home ada | byline join - --name Linus --home grace")
-    assert "choose a new home with --home" in second
+    assert "choose a new data directory with --home" in second
     assert re.search(r"started by hand.*`kill \d+`", enter("byline daemon stop --home ada"))
     assert enter(f"{stop}; wait") == ""
 

@@ -131,7 +131,7 @@ async def test_an_agent_gives_way_to_people(ada, grace):
 
         grace.byline("claim", "other")
         ada.sees("Grace", article="other")
-        assert "they keep it unless" in ada.byline("ask", "other", "--agent", "script")["text"]
+        assert ada.byline("ask", "other", "--agent", "script")["text"].endswith("stays with them")
         assert eventually("it asks", lambda: grace.lock("other")["line"])[0]["who"]["agent"] == "script"
 
         # A person gets the article at the agent's next call, after the save.

@@ -62,7 +62,7 @@ def test_a_request_an_answer_and_a_hand_over_each_show_a_notification(lab, buses
     sees_exactly(graces, answer)
     eventually("the answered request is withdrawn", lambda: not adas.open)
     ada.output("release", ARTICLE)
-    sees_exactly(graces, answer, "Ada handed front-page over to you.")
+    sees_exactly(graces, answer, "Ada gave front-page to you.")
     assert len(adas.shown) == 1, "what Ada did herself needs no word"
 
 

@@ -64,7 +64,7 @@ def test_code_actions_wait_ask_give_take_and_release(ada, grace):
     assert (held["range"]["start"]["line"], held["severity"]) == (0, 2)
     editor.act("Wait in line")
     editor.shows("held", "number 1 in line")
-    editor.act("Leave the line")
+    editor.act("Stop waiting")
     eventually("she has left", lambda: not grace.lock()["line"])
     editor.act("Ask Grace")
     eventually("Grace is asked", lambda: [one["asks"] for one in grace.lock()["line"]] == [True])

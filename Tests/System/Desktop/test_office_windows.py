@@ -106,7 +106,7 @@ def test_the_bars_wait_ask_give_and_decline(desks):
         grace.quit()
         grace.launch(grace.file)
         grace.press("Wait")
-        grace.press("Leave the line")
+        grace.press("Stop waiting")
         grace.sees(button="Wait")
         grace.press("Ask")
         ada.sees(bar="Grace asks", button="In 10 min")
@@ -340,7 +340,7 @@ def test_the_first_in_the_office_can_take_over_anyway(lab, desks, grace):
         wait("she is alone", lambda: ada.machine.byline("status")["connectivity"] == "alone")
 
         ada.open("story.odt")
-        window = ada.sees(DRAFT, editable=False, bar="cannot be reached", button="Take over anyway")
+        window = ada.sees(DRAFT, editable=False, bar="may still be editing", button="Take over anyway")
         assert "Ask" not in window["buttons"]
         ada.picture("first-in")
         ada.press("Take over anyway")

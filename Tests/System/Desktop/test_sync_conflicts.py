@@ -93,7 +93,7 @@ def merge_from_notification(ada, notifications, links):
     page.sees("#outcome", "has both sets of changes")
     page.send("Browser.close")
     versions = ada.output("versions", PLAN)
-    assert "you merged two texts" in versions and "the text of Grace" in versions, versions
+    assert "you merged two versions" in versions and "the version of Grace" in versions, versions
     assert re.fullmatch("The council approves .* on Friday.", words_of(ada.folder / PLAN))
 
 

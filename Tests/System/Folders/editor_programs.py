@@ -129,7 +129,7 @@ def nobody_is_alarmed(*stations, seconds, event=None, earlier=()):
 def are_told_of_fork(*stations, seconds):
     for station in stations:
         def probe(station=station):
-            return "compare the two" in station.sh("byline notices --keep")
+            return "Compare the two" in station.sh("byline notices --keep")
 
         eventually(f"{station} is told of the fork", probe, seconds)
 

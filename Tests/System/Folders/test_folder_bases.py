@@ -21,7 +21,7 @@ def test_a_nano_user_with_a_stale_text_is_told_to_reload_and_saving_it_alerts_bo
     grace.sees_save(ada)
     ada.sync_to(grace)
     vim.command(":q")
-    grace.is_told("fileStale", "reload the file")
+    grace.is_told("fileStale", "Reload the file")
 
     nano.type("Mine. ", "C-s")
     nano.shows("continue saving")
@@ -30,7 +30,7 @@ def test_a_nano_user_with_a_stale_text_is_told_to_reload_and_saving_it_alerts_bo
     ada.is_told("fileChanged", "over your version")
     ada.is_warned("has a conflict between")
     assert "only on a colleague's machine" in ada.sh("byline conflicts")
-    assert "Two texts compete in Articles/story.md" in ada.sh("byline")
+    assert "There is a conflict in Articles/story.md" in ada.sh("byline")
     differences = grace.sh("byline diff story.md")
     assert "{+Mine." in differences and "By Ada.-]" in differences
     assert "no conflict" in grace.sh("byline conflicts --resolved story.md; byline conflicts")
@@ -53,7 +53,7 @@ def test_vims_saveas_onto_an_article_is_recorded_as_a_save_and_git_restore_undoe
     second.shows("written")
     ada.sees_save(grace)
     assert alerts(ada, grace) == []
-    assert "compare" not in grace.sh("byline notices")
+    assert "compare" not in grace.sh("byline notices").lower()
 
 
 def test_a_save_that_waits_for_a_slow_disk_alarms_nobody(folder):

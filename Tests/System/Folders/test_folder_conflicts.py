@@ -28,7 +28,8 @@ def fork(stem, ada, grace, *edits):
 def see_no_conflict(*stations):
     def has_none(station):
         has_ended = station.sh("byline conflicts --json").startswith("[]")
-        return has_ended and "text" not in station.sh("byline folder list 2>&1; byline notices --keep")
+        said = station.sh("byline folder list 2>&1; byline notices --keep")
+        return has_ended and "text" not in said and "version" not in said
 
     wait("the conflict and its alerts end", lambda: all(map(has_none, stations)))
 
@@ -108,7 +109,7 @@ def test_on_a_share_an_editors_overwritten_text_is_merged_from_its_kept_version(
     ada.sees("Grace", "saved", "lead.md")
     holder.command(":q")
     ada.sees_free("lead.md")
-    assert "[-only in your text" in ada.sh("byline diff lead.md")
+    assert "[-only in your version" in ada.sh("byline diff lead.md")
     ada.sh("byline merge lead.md --yes")
     assert ada.sh("cat lead.md") == "Ada.\n\nGrace.\n"
     see_no_conflict(ada, grace)

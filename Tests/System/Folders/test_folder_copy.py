@@ -148,7 +148,7 @@ def test_markers_are_removed_when_the_watcher_ends_the_folder_goes_or_the_host_i
 def test_in_a_git_work_tree_nothing_is_planted_before_git_ignores_it_and_a_push_is_refused(folder):
     ada, grace = folder("--copy", prepare="git init -q .; git init -q --bare ~/remote")
     ada.sh("byline claim story.md")
-    grace.is_warned("git may carry markers")
+    grace.is_warned("git may carry lock files")
     grace.sees("Ada")
     assert grace.markers() == []
     assert "info/exclude" in grace.sh("byline folder add . --write-ignores")
@@ -193,7 +193,7 @@ def test_under_rsync_byline_creates_markers_only_once_told_that_they_are_exclude
     ada, grace = folder("--copy --no-markers-excluded")
     Vim(ada).append("Unsaved.")
     grace.sees("Ada", "unsaved")
-    grace.is_warned("is unknown and may carry markers")
+    grace.is_warned("is unknown and may carry lock files")
     assert "--exclude='.*.sw?'" in grace.sh("byline folder add .")
     assert grace.markers() == []
 

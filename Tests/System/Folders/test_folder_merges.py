@@ -55,7 +55,7 @@ def test_a_merge_does_not_restore_a_deleted_sentence_and_makes_an_older_window_s
     grace.sh("byline merge story.md --yes")
     assert grace.sh("cat story*") == "Ada.\n\nTwo.\n\nLater.\n"
     versions = grace.sh("byline versions story.md")
-    assert "the text of Ada" in versions and "you merged" in versions
+    assert "the version of Ada" in versions and "you merged" in versions
 
     grace.is_told("fileStale", "you merged")
     save_anyway(vim, "Later", "Final")

@@ -97,7 +97,7 @@ def test_folder_add_asks_how_the_folder_is_shared_and_offers_the_colleagues_name
         terminal.shows(question)
         terminal.type(answer, "Enter")
     terminal.shows("You have confirmed these exclusions.")
-    terminal.shows("as the folder Photos, a copy")
+    terminal.shows("as the synced folder Photos")
     assert (grace.home / "fotos/.byline").read_bytes() == b"Photos\n"
     assert "is part of the folder Articles" in grace.attempt("mkdir sub; byline folder add sub --copy").stderr
 

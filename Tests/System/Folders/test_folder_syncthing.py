@@ -61,9 +61,9 @@ def test_a_save_at_home_is_reported_the_next_morning_and_so_is_the_conflict_file
     are_told_of_fork(ada, grace, seconds=40)
     start_syncthing(ada, grace)
     arrives(grace, "By Ada.")
-    grace.is_told("fileChanged", "it has the text of Ada on host-1 (")
+    grace.is_told("fileChanged", "it has the version of Ada on host-1 (")
     grace.is_told("fileChanged", "), and story.sync-conflict-")
-    ada.is_told("fileChanged", "beside it has the text of Grace on host-2")
+    ada.is_told("fileChanged", "beside it has the version of Grace on host-2")
     grace.sh("rm story.sync-conflict-*")
     eventually("the conflict is over", lambda: not ada.warnings() and not grace.warnings(), 90)
 

@@ -35,7 +35,7 @@ def check_with_debians_tools():
 
 def upgrade(token, scratch):
     watch = ada.begin("exec byline watch --plain 2>&1", scratch)
-    eventually("watch has begun", lambda: "held: budget (you)" in watch.stdout, 10)
+    eventually("watch has begun", lambda: "Held: budget (you)" in watch.stdout, 10)
     old = ada(MAIN_PID)
     root(f"sed -i 's/^Description=.*/& (new)/' scripts/package.d/bylined.service; {UPGRADE}")
     assert "(new)" in ada("systemctl --user show -p Description bylined"), "systemd has read the new unit"

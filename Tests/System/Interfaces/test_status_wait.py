@@ -42,7 +42,8 @@ def test_it_waits_for_a_colleague_and_exits_with_6_while_the_daemon_is_cut_off(l
     ada.output("claim", "story")
     eventually("it has given up listening", lambda: "cannot reach" in ada.run("who").stderr, 20)
     late = times_out(ada, 6, "--wait", "2s")
-    assert late.stdout == "" and "not ready: this machine cannot reach" in late.stderr
+    assert late.stdout == "" and "not ready: you are offline" in late.stderr
+    assert "This machine cannot reach" in late.stderr
     assert "error" in json.loads(times_out(ada, 6, "--wait=2s", "--json").stdout)
     assert waiting.is_running
 

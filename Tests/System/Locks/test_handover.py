@@ -22,8 +22,8 @@ def test_a_hook_saves_before_a_take_over_and_the_loser_takes_the_article_back(la
     shows(grace, "story (unsaved)", "who")
     assert "Ada on host-1 saved it as revision 42." in grace.output("take", "story", "--yes")
     shows(ada, "you saved it as revision 42", "history", "story")
-    shows(ada, "`byline undo`", "notices", "--keep")
-    shows(ada, "Your claim was taken over", "why", "story")
+    shows(ada, "byline undo story", "notices", "--keep")
+    shows(ada, "Grace took it over from you", "why", "story")
     handover = ada.byline("undo")["lock"]["handover"]
     assert "unknown whether Grace on host-2 had unsaved changes" in handover["text"]
     shows(grace, "Ada took it back at", "notices", "--keep")

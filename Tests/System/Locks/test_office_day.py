@@ -63,7 +63,7 @@ def test_a_claim_warns_of_a_colleagues_similar_id_and_a_wait_reports_its_timeout
         assert result.returncode == 0 and warning in result.stderr
     assert grace.answer("claim", "front-page-2").get("warning") is None
     late = grace.run("claim", "front-page", "--wait", "1s")
-    assert late.returncode == 3 and "the wait timed out: Ada holds front-page" in late.stderr
+    assert late.returncode == 3 and "the time to wait is over. Ada holds front-page" in late.stderr
 
 
 def test_emitted_numbers_reach_a_colleague_unchanged_and_a_large_payload_names_the_limit(lab):

@@ -40,7 +40,7 @@ def test_unwait_ctrl_c_kill_9_and_a_timeout_each_remove_an_editor_from_the_line(
     unwaited = join_line(grace, 1, ada)
     grace.output("unwait", ARTICLE)
     left = unwaited.end()
-    assert left.returncode == 3 and "left the line" in left.stderr
+    assert left.returncode == 3 and "no longer waiting" in left.stderr
     grace.output("unwait", ARTICLE, status=3)
 
     interrupted = join_line(grace, 1, ada)
@@ -93,7 +93,7 @@ def test_ask_wait_ends_with_the_answer_even_one_given_while_its_daemon_was_down(
     ada.output("answer", ARTICLE, "--decline")
     grace.start_daemon()
     assert asking.end(10).returncode == 3
-    assert "declines to hand over front-page" in asking.stderr
+    assert "declined your request for front-page" in asking.stderr
     eventually("it is stored", lambda: grace.byline("notices", "--keep"))
     assert [one.get("answer") for one in grace.byline("notices")] == ["decline"], "printing is not seeing"
     eventually("nobody waits any more", lambda: ada.line(ARTICLE) == [], 15)

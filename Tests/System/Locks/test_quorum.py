@@ -8,7 +8,7 @@ def test_in_a_minority_claim_and_edit_exit_with_4_and_edit_withdraws_its_claim(l
     lab.partition([1], [2, 3])
     asked = ada.run("claim", "story", "--wait", "1s", "--json")
     assert asked.returncode == 4
-    assert "1 more acknowledgement, from Grace on host-2, Linus on host-3" in asked.stderr
+    assert "1 more confirmation, from Grace on host-2, Linus on host-3" in asked.stderr
     answer = json.loads(asked.stdout)
     assert answer["outcome"] == answer["lock"]["state"] == "pending"
     assert [one["editor"] for one in answer["lock"]["missing"]["members"]] == ["Grace", "Linus"]

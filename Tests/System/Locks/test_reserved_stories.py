@@ -44,7 +44,7 @@ def test_a_reservation_outlasts_absence_and_restarts_until_a_colleague_takes_it_
     assert "reserved" not in grace.byline("take", "derby")["lock"]
     ada.sees_holder("derby", "Grace")
     linus.start_daemon()
-    eventually("Linus is notified", lambda: "you lost derby: Grace took over" in linus.output("notices"))
+    eventually("Linus is notified", lambda: "You lost derby: Grace took over" in linus.output("notices"))
 
 
 def test_only_a_persons_plain_claim_of_one_article_can_reserve(lab):

@@ -49,7 +49,7 @@ def test_a_daemon_that_restarts_while_the_command_runs_finds_the_session_again(l
     ada.sees_stored("story")
     ada.crash()
     ada.start_daemon()
-    edit.says("story is unverified")
+    edit.says("your lock of story is not confirmed")
     steadily("the lock stays", lambda: ada.lock("story")["token"] == token, RELEASED + 2)
     assert edit.quit() == 5
     grace.sees_free("story", PROMPTLY)

@@ -34,7 +34,7 @@ def test_guests_hold_articles_like_editors_across_restarts_until_they_are_remove
     assert "seats enable" in ada.run("seats", "add", "Mia").stderr
     ada.output("seats", "enable", "--listen", "8443")
     mia, noor = CurlGuest.add(ada, "Mia", machine), CurlGuest.add(ada, "Noor", machine)
-    assert "has a seat already" in ada.run("seats", "add", "mia").stderr
+    assert "already has a guest account" in ada.run("seats", "add", "mia").stderr
     assert states(ada) == ["asleep", "asleep"]
 
     assert mia.claim("lead").status == 200
@@ -42,7 +42,7 @@ def test_guests_hold_articles_like_editors_across_restarts_until_they_are_remove
     assert "Mia holds" in grace.run("claim", "lead").stderr
     refused = noor.claim("lead")
     assert refused.status == 409 and "Mia" in refused.body
-    assert "is a seat" in ada.run("promote", "Mia", "--yes").stderr
+    assert "is a guest" in ada.run("promote", "Mia", "--yes").stderr
 
     # A port that is in use changes nothing.
     before = gateway(ada)["fingerprint"]
@@ -88,11 +88,11 @@ def test_a_non_admin_host_needs_a_code_to_add_a_guest_and_guests_are_cut_off_wit
     lab("pair-block", 1, 2)
     stream.end(19)
     refused = mia.claim("lead")
-    assert refused.status == 503 and "cut off" in refused.body
+    assert refused.status == 503 and "is offline" in refused.body
     lab("heal")
     eventually("she is back", lambda: mia.claim("lead").status == 409, 30)
 
-    assert "its seats go too: Mia" in ada.run("remove", "Grace").stderr
+    assert "Its guest accounts end too: Mia" in ada.run("remove", "Grace").stderr
     ada.output("remove", "Grace", "--yes")
     assert list(ada.presence()) == ["Ada"]
     eventually("she is signed out", lambda: mia.claim("other").status == 401)

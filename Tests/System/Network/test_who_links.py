@@ -44,7 +44,7 @@ def test_who_shows_multicast_one_way_hearing_relays_tcp_and_a_gone_member(lab):
     assert "That is normal over a VPN. On one network, run" in hub
 
     linus.stop_daemon()
-    assert "Linus: gone" in sees_table(ada, "- TCP gone", "TCP - gone", "unknown unknown -")
+    assert "Linus: offline" in sees_table(ada, "- TCP offline", "TCP - offline", "unknown unknown -")
 
 
 def assert_silent(page, when):

@@ -34,7 +34,7 @@ def finding(page, ada, grace):
     page.sees("#none", "No article has that path")
     page.fill("#find", "harbour strike")
     page.click("#new-story")
-    page.sees("dialog", "protects no document")
+    page.sees("dialog", "does not lock any file")
     page.key("Enter")
     page.sees(row("harbour strike"), "Release")
     grace.sees("Ada", article="harbour strike")

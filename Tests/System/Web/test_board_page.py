@@ -200,7 +200,7 @@ def test_the_board_reconnects_after_a_daemon_restart_and_lists_the_missed_change
     def tells_each_once():
         told = page.events()
         restarts = sum("Byline restarted" in event for event in told)
-        claims = sum(event.startswith("new is held by Grace") for event in told)
+        claims = sum(event.startswith("Grace has held new") for event in told)
         return restarts == claims == told.count("old is free.") == 1
 
     ada, grace = lab.hosts
@@ -221,9 +221,9 @@ def test_the_board_reconnects_after_a_daemon_restart_and_lists_the_missed_change
     page.until("it tells what was missed, once", tells_each_once, 15)
     told = page.events()
     # A page that reconnects before the daemon has synced also sees it unverified.
-    assert sum("kept" in one and "verified" not in one and "confirmed" not in one for one in told) == 1, told
+    assert sum("kept" in one and "confirm" not in one for one in told) == 1, told
     assert sum("mine: Grace took over" in one for one in told) == 1, told
-    assert not any(one.startswith("mine is") for one in told), "it was told as a loss"
+    assert not any(one.startswith(("mine is", "Grace has held mine")) for one in told), "it is told as a loss"
     page.click(f"{row('story')} [data-verb=release]")
     ada.sees_free("story")
 
@@ -270,7 +270,7 @@ def test_the_board_shows_events_without_sending_any_request(lab, page):
         return all(path in " ".join(at_start) for path in ("/v1/history?since=", "/v1/machine/uninvited"))
 
     def shows_all():
-        is_logged = any("weather was released" in event for event in page.events())
+        is_logged = any("Grace released weather" in event for event in page.events())
         return is_logged and page.number_of("[data-group=used]") == 2
 
     at_start = []

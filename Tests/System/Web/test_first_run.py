@@ -182,7 +182,7 @@ def test_an_editor_who_founded_a_newsroom_by_mistake_can_still_join(desks):
     result = grace.run("script", "-qec", f"byline join {ada.invite()}", "/dev/null", input=answers)
     assert "You are Grace Okafor" in result.stdout and "byline.left-3" in result.stdout, result
     result = grace.run("byline", "folder", "add", grace.folder, stdin=subprocess.DEVNULL)
-    assert "a copy" in result.stdout and not (grace.folder / ".stignore").exists(), result
+    assert "synced folder" in result.stdout and not (grace.folder / ".stignore").exists(), result
 
     # A removed member needs no terminal.
     assert grace.run("byline", "board").returncode == 0
@@ -199,7 +199,7 @@ def found_again(grace):
     page = grace.page
     page.click("#details > summary")
     page.click("#rejoin")
-    page.sees("#leaving", "Gazette", "not protected from one another", "released: leader")
+    page.sees("#leaving", "Gazette", "without a warning", "released: leader")
     page.click("#leaving button", "Start a new newsroom")
     steadily("she cannot go on", lambda: not page.texts("#founding"), 1)
     page.sees("#leaving .problem", "unsaved changes in leader")

@@ -22,7 +22,9 @@ package struct Caveat: Hashable, Sendable {
         let isLooking = isCutOff && hasColleagues
         guard warning != nil || isLooking else { return nil }
         code = warning?.code
-        text = warning?.text ?? "still looking for colleagues; locks are shown as last known"
+        text =
+            warning?.text
+            ?? "Byline is still looking for colleagues, so the locks may be out of date"
         editorText = warning?.editorText
     }
 

@@ -31,30 +31,30 @@ extension Event {
         _ naming: (Holder) -> String
     ) -> String {
         let holder = lock.map { naming($0.holder) } ?? "someone"
-        let isOwn = lock?.holder.isSelf == true
-        let holds = isOwn || lock == nil ? "you hold" : "\(holder) holds"
+        let isYou = lock?.holder.isSelf == true && lock?.holder.agent == nil
+        let hold = isYou ? "hold" : "holds"
         let isUnsaved = lock?.changes?.state.isUnsaved == true
+        let (be, have) = isYou ? ("are", "have") : ("is", "has")
         switch name {
         case .orphaned where isUnsaved:
-            let verb = lock?.changes?.state == .unsaved ? "with" : "and may have"
-            return
-                "\(holder) is gone \(verb) unsaved changes in \(article); only a take-over gets it"
-        case .verified where isUnsaved && isOwn:
-            return "\(article) is verified: you hold it, and no colleague has saved it meanwhile"
+            let verb = lock?.changes?.state == .unsaved ? have : "may have"
+            return "\(holder) \(be) offline, and \(verb) unsaved changes in \(article)"
+        case .orphaned where lock?.line.isEmpty == false:
+            return "\(holder) \(be) offline, so the first in line gets \(article)"
+        case .orphaned: return "\(holder) \(be) offline, so anyone may claim \(article)"
         case .claimed: return "\(holder) claimed \(article)"
-        case .released: return "\(article) was released; it is free"
-        case .orphaned: return "\(holder) is gone; anyone may claim \(article)"
-        case .restored: return "\(holder) \(isOwn ? "are" : "is") back with \(article)"
-        case .unverified:
-            return "\(article) is unverified: this machine cannot tell whether \(holds) it"
-        case .verified: return "\(article) is verified: \(holds) it"
+        case .released: return "nobody holds \(article) any more"
+        case .restored: return "\(holder) \(be) online again, and still \(hold) \(article)"
+        case .unverified: return "this machine cannot confirm that \(holder) \(hold) \(article)"
+        case .verified:
+            let saves = isUnsaved && isYou ? ". No colleague has saved it meanwhile" : ""
+            return "it is confirmed that \(holder) still \(hold) \(article)\(saves)"
         case .pending:
-            let acks = lock?.missing.map { $0.count == 1 ? "1 ack is" : "\($0.count) acks are" }
-            return "\(holder) claimed \(article), and "
-                + (acks.map { "\($0) missing" } ?? "is waiting for acks")
-        case .withdrawn:
-            let who = by.map { "\(naming($0)) \($0.isSelf ? "have" : "has")" } ?? "someone has"
-            return "\(who) withdrawn a claim of \(article)"
+            let machines = lock?.missing.map {
+                $0.count == 1 ? "1 more machine" : "\($0.count) more machines"
+            }
+            return "\(holder) claimed \(article), which \(machines ?? "a majority") must confirm"
+        case .withdrawn: return "\(by.map(naming) ?? "someone") withdrew a claim of \(article)"
         default: return "\(article): \(name.rawValue)"
         }
     }
@@ -62,7 +62,9 @@ extension Event {
     /// Returns the event for a member who appeared or is gone.
     public static func member(_ presence: Presence, isHere: Bool) -> Event {
         let who = "\(presence.editor) on \(presence.device)"
-        return Event(isHere ? .memberHere : .memberGone, "\(who) is \(isHere ? "here" : "gone")") {
+        return Event(
+            isHere ? .memberHere : .memberGone, "\(who) is \(isHere ? "online" : "offline")"
+        ) {
             $0.presence = [presence]
         }
     }

@@ -93,7 +93,7 @@ public struct EndWord: OpenEnum {
     public static var succeeded: Self { named() }
     /// The holder left the newsroom, was removed, or got a new key.
     public static var departed: Self { named() }
-    /// The holder's machine was away for more than seven days.
+    /// The holder's machine was offline for more than seven days.
     public static var expired: Self { named() }
     /// The end was not recorded, for example because the holder's machine was restored from a
     /// backup.
@@ -282,7 +282,7 @@ extension PastTenure.End: CustomStringConvertible {
         case .lost: "lost to \(by), who had claimed it too"
         case .succeeded: "then \(by) had it"
         case .departed: "ended when that machine left the newsroom"
-        case .expired: "ended because that machine was away for more than seven days"
+        case .expired: "ended because that machine was offline for more than seven days"
         case .unknown: "how it ended is unknown"
         default: way.rawValue
         }

@@ -11,7 +11,7 @@ package enum HolderState: Hashable, Sendable {
     /// The lock is orphaned.
     case offline
     /// The lock is only last known, and this machine does not hear its holder.
-    case unreachable
+    case unreachable(isCutOff: Bool)
     /// The lock is only last known although its holder is here, as just after this machine's start.
     case unconfirmed(isCutOff: Bool)
     /// The lock is only last known, and this editor's claim waits for a majority.
@@ -51,7 +51,9 @@ package enum HolderState: Hashable, Sendable {
         } else if facts.isClaiming {
             self = .claimPending
         } else {
-            self = facts.presence == .here ? .unconfirmed(isCutOff: facts.isCutOff) : .unreachable
+            self =
+                facts.presence == .here
+                ? .unconfirmed(isCutOff: facts.isCutOff) : .unreachable(isCutOff: facts.isCutOff)
         }
     }
 

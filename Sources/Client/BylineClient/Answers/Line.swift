@@ -10,6 +10,9 @@ public struct Waiter: Codable, Hashable, Sendable {
     public var message: String?
     /// When its request reached the holder. Only the holder is shown it.
     public var askedAt: Timestamp?
+    /// When the holder expects to finish, according to the answer to its request. Only the holder
+    /// and the asker are shown it, until that time has passed or their daemon restarts.
+    public var expectedAt: Timestamp?
 
     /// Creates a waiter.
     public init(who: Holder, note: String? = nil, asks: Bool = false) {
@@ -26,5 +29,6 @@ public struct Waiter: Codable, Hashable, Sendable {
         try container.encode(asks, forKey: .asks)
         try container.encodeIfPresent(message, forKey: .message)
         try container.encodeIfPresent(askedAt, forKey: .askedAt)
+        try container.encodeIfPresent(expectedAt, forKey: .expectedAt)
     }
 }

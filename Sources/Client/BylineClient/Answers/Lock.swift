@@ -189,13 +189,9 @@ extension Lock {
     /// Whether an ordinary claim by somebody else would be refused.
     package var keepsOthersOut: Bool { state != .orphaned || isUnsaved }
 
-    /// The words by which a terminal warns of this lock, such as "orphaned" and "unsaved".
+    /// The words by which a terminal warns of this lock, such as "unsaved", apart from its state.
     package var warnings: [String] {
-        [
-            state == .held ? nil : state.rawValue, reserved == true ? "reserved" : nil,
-            changes?.warning,
-        ]
-        .compactMap(\.self)
+        [reserved == true ? "reserved" : nil, changes?.warning].compactMap(\.self)
     }
 
     /// The ``handover``, unless it only says that the last holder's changes are unknown. That

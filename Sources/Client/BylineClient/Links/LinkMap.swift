@@ -51,7 +51,7 @@ package struct LinkMap {
     package func missingReport(of index: Int) -> String? {
         let member = members[index]
         guard member.hears == nil else { return nil }
-        if member.isAbsent { return "gone (switched off, or not reachable from here)" }
+        if member.isAbsent { return "offline (switched off, or not reachable from here)" }
         let numbers = (member.version ?? "").split(separator: ".").compactMap { Int($0) }
         guard let version = member.version, numbers.lexicographicallyPrecedes([0, 5]) else {
             return "no report of whom it hears"

@@ -76,8 +76,8 @@ public struct HomeLocation: Hashable, Sendable {
     static func longSocketPath(_ socket: String, isNamed: Bool) -> Obstacle {
         let remedy =
             isNamed
-            ? "choose a home with a shorter path (--home or $BYLINE_HOME)"
-            : "set $XDG_STATE_HOME to a shorter path, or name a shorter home with --home"
+            ? "choose a data directory with a shorter path (--home or $BYLINE_HOME)"
+            : "set $XDG_STATE_HOME to a shorter path, or name a shorter directory with --home"
         return Obstacle(
             "the socket's path \(socket) has \(socket.utf8.count) bytes, and a Unix socket's "
                 + "path has at most \(Limits.socketPathBytes); \(remedy)")

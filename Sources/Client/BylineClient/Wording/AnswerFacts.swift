@@ -24,6 +24,8 @@ package struct AnswerFacts {
     /// The holder's answer to a request, as its event words it for a terminal.
     package var heard: String?
     package var askers: [Holder] = []
+    /// The time that the user has named in an answer to a request; nil for a refusal.
+    package var secondsNeeded: Int?
     package var leavesUnsavedChanges = false
     /// Whether the disk refuses writes, which keeps this machine's changes from colleagues.
     package var isWithheld = false

@@ -53,9 +53,10 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
         case .notWatched: words.t("{path} is not one of your folders.", values)
         case .folderUnavailable: words.t("The folder of {article} is unavailable.")
         case .fileMissing: words.t("{article} has no file on this machine.")
-        case .inUseOnShare: words.t("On this share, {article} cannot be read while it is in use.")
-        case .outsideFolders: words.t("{article} is no document in one of your folders.")
-        case .conflictOutsideFolder: words.t("A text of {article} is outside its folder.")
+        case .inUseOnShare:
+            words.t("On this network share, {article} cannot be read while it is in use.")
+        case .outsideFolders: words.t("{article} is not a document in one of your folders.")
+        case .conflictOutsideFolder: words.t("A version of {article} is outside its folder.")
         case .notOpenable: words.t("Byline does not open this kind of file.")
         case .cannotOpen: words.t("{article} cannot be opened: {detail}.", values)
         case .noVersion: words.t("No version of {article} begins with \"{detail}\".", values)
@@ -65,10 +66,11 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
         case .neededByConflict:
             words.t("An open conflict needs a version of {article}, so none was deleted.")
         case .noConflict: words.t("{article} has no open conflict.")
-        case .noSuchText: words.t("\"{detail}\" is no text of the conflict of {article}.", values)
+        case .noSuchText:
+            words.t("\"{detail}\" is not a version in the conflict of {article}.", values)
         case .textElsewhere where words.isForTerminal:
             "\(detail) of \(subject) is not on this machine"
-        case .textElsewhere: words.t("The other text of {article} is not on this machine.")
+        case .textElsewhere: words.t("The other version of {article} is not on this machine.")
         case .unsavedWindow: words.t("You are editing {article} in another window.")
         case .fileChanged: words.t("{article} has changed since you began, so nothing was written.")
         case .modeNeeded:
@@ -78,7 +80,7 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
         case .replacesFolder where words.isForTerminal: "to add \(subject), Byline must \(detail)"
         case .replacesFolder:
             words.t("To add {path}, Byline must replace one of your folders.", values)
-        case .noPython: words.t("Comparing texts needs {path}.", values)
+        case .noPython: words.t("Comparing versions needs {path}.", values)
         case .otherVersion: words.t("Byline has been updated.")
         case .notHeld, .pending, .invalid, .failed: words.untranslated(detail)
         }
@@ -110,8 +112,8 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
         case .folderUnavailable, .fileMissing: "`byline restore` can still write its versions"
         case .noVersion, .severalVersions: "`byline versions` lists them"
         case .nothingToCompare: "name a file to compare it with"
-        case .neededByConflict: "resolve it first; `byline conflicts` lists it"
-        case .noConflict: "`byline conflicts` lists those that have"
+        case .neededByConflict: "resolve it first. `byline conflicts` lists it"
+        case .noConflict: "`byline conflicts` lists the articles that have one"
         case .noSuchText: "`byline conflicts` lists them"
         case .replacesFolder: "allow that with --replace"
         case .modeNeeded: "specify --share or --copy"

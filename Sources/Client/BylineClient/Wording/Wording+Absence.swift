@@ -7,30 +7,35 @@ extension Wording {
     /// Takes the place of advice to ask the holder, or to wait for an answer.
     func text(of answer: LockAnswer, whileGone absence: GoneHolder, _ lock: Lock) -> String {
         let values = ["name": holder(of: lock), "place": "\(answer.place ?? 1)"]
-        let outlook = detail(lock.isUnsaved ? blockage(by: lock) : nil) ?? prospect(absence, lock)
         guard answer.outcome == .refused else {
             let place = t("You are number {place} in line for {article}.", values)
-            return join([place, fact(of: absence, lock), outlook])
+            return join([place, text(of: absence, from: lock)])
         }
-        if answer.refusal == .needsConfirmation {
-            let offline = t("{name} is offline.", ["name": subject(absence.holder)])
-            return join([offline, blockage(by: lock)])
-        }
-        let next = lock.isUnsaved ? nil : advice(t("Wait in line, or take it over."))
+        let next = advice(t("Wait in line, or take it over."))
         if lock.isKeptByReservation { return join([fact(of: absence, lock), next]) }
-        return join([t("{name} holds {article}, but is gone.", values), outlook, next])
+        if lock.isUnsaved {
+            var withoutNote = lock
+            withoutNote.away = nil
+            return join([t("{name} is offline.", values), blockage(by: withoutNote)])
+        }
+        let holding = t("{name} holds {article}, but is offline.", values)
+        return join([holding, prospect(absence, lock), next])
     }
 
     private func fact(of absence: GoneHolder, _ lock: Lock) -> String {
         let who = ["name": subject(absence.holder)]
-        return lock.isKeptByReservation
-            ? t("{name} has reserved {article}, and is offline.", who) : t("{name} is gone.", who)
+        if lock.isKeptByReservation {
+            return t("{name} has reserved {article}, and is offline.", who)
+        }
+        return switch lock.changes?.state {
+        case .unsaved?: t("{name} is offline, and has unsaved changes.", who)
+        case .possiblyUnsaved?: t("{name} is offline, and may have unsaved changes.", who)
+        default: t("{name} is offline.", who)
+        }
     }
 
     private func prospect(_ absence: GoneHolder, _ lock: Lock) -> String {
-        if lock.isUnsaved {
-            return t("Only a take-over gets it, because it may have unsaved changes.")
-        }
+        if lock.isUnsaved { return t("You can wait, or take it over.") }
         if lock.isKeptByReservation {
             return t("It stays reserved until it is released or taken over.")
         }

@@ -25,7 +25,8 @@ extension Wording {
         }
     }
 
-    package func text(of explanation: Explanation) -> String {
+    /// - Parameter absence: what becomes of the lock if its holder is offline.
+    package func text(of explanation: Explanation, absence: GoneHolder?) -> String {
         guard let lock = explanation.lock else { return t("Nobody holds {article}.") }
         let waiters = lock.line.map { name($0.who) }.joined(separator: ", ")
         let losers = explanation.lost.map { lost -> String? in
@@ -38,12 +39,13 @@ extension Wording {
         let facts: [String?] = [
             holding(lock),
             explanation.rule == .takeover ? takeover : nil,
-            lock.changes?.state.isUnsaved == true ? unsavedChanges(in: lock) : nil,
+            lock.isUnsaved && absence == nil ? unsavedChanges(in: lock) : nil,
             lock.state == .unverified ? t("This is not confirmed.") : nil,
             lock.reserved == true ? t("It is reserved.") : nil,
             waiters.isEmpty ? nil : t("In line: {names}.", ["names": waiters]),
         ]
-        return join(facts + losers + [lock.notableHandover.map(text(of:))])
+        let rest = [lock.notableHandover.map(text(of:)), absence.map { text(of: $0, from: lock) }];
+        return join(facts + losers + rest)
     }
 
     /// What the asker is told. It matches what the holder is told.
@@ -54,8 +56,10 @@ extension Wording {
             // Translators: It follows "They have {time} to answer". "They" is one colleague.
             t("If they neither answer nor work on it, it passes to you.")
         case .keptWhileUnsaved:
-            t("Without an answer, they keep it while they may have unsaved changes.")
-        default: t("They keep it unless they give it.")
+            t(
+                "Without an answer, the article stays with them, because they may have unsaved changes."
+            )
+        default: t("Without an answer, the article stays with them.")
         }
     }
 
@@ -90,7 +94,7 @@ extension Wording {
             let free = facts.isWithheld || facts.unheardReservation != nil ? nil : t("It is free.")
             return [t("You released {article}."), nextInLine ?? free, unsaved]
         case .given: return [t("You gave {article} to {name}.", next), unsaved]
-        case .free: return [t("{article} is free."), detail(step(atFreeArticle: facts))]
+        case .free: return free(facts)
         case .waiting:
             let place = answer.place ?? 1
             let isPending = lock?.state == .pending
@@ -103,7 +107,7 @@ extension Wording {
                             "\(holder(of: $0)) \(isPending ? "has a pending claim on" : "holds") it"
                         }),
             ]
-        case .left: return [t("You left the line for {article}.")]
+        case .left: return [t("You are no longer waiting for {article}.")]
         case .asked:
             return [
                 t("You asked {name} for {article}.", ["name": name(lock?.holder)]),
@@ -112,7 +116,7 @@ extension Wording {
                 },
                 answer.ifUnanswered.map(outlook(forAsker:)),
             ]
-        case .answered: return [t("You answered {name}.", next)]
+        case .answered: return [reply(to: next, needing: facts.secondsNeeded)]
         case .saved:
             let rest = facts.leavesUnsavedChanges ? detail("it still has unsaved changes") : nil
             return [t("Your save of {article} is recorded."), rest]
@@ -125,6 +129,20 @@ extension Wording {
             return [t("Your colleagues now know whether {article} has unsaved changes.")]
         default: return nil
         }
+    }
+
+    private func reply(to asker: [String: String], needing seconds: Int?) -> String {
+        guard let seconds else {
+            return t("You told {name} that you are keeping {article}.", asker)
+        }
+        guard seconds < 7_200 || !seconds.isMultiple(of: 3_600) else {
+            return tn(
+                "You told {name} that you need one more hour.",
+                "You told {name} that you need {count} more hours.", seconds / 3_600, asker)
+        }
+        return tn(
+            "You told {name} that you need one more minute.",
+            "You told {name} that you need {count} more minutes.", (seconds + 59) / 60, asker)
     }
 
     private func held(_ lock: Lock?, _ facts: AnswerFacts) -> [String?] {
@@ -143,15 +161,21 @@ extension Wording {
                 handover.map(text(of:)),
             ]
         }
-        let label = article + (isUnverified ? " (unverified)" : "")
         let promise = isKnown ? ". It stays yours while this machine is off" : ""
         return [
-            isReserved ? "you reserved \(label)\(promise)" : "you hold \(label)",
+            isReserved ? "you reserved \(article)\(promise)" : "you hold \(article)",
             lock?.lastRevision.map {
                 "the last revision is \($0.revision), saved by \(name($0.by)) at \(time($0.at))"
             },
             facts.doubt,
         ]
+    }
+
+    private func free(_ facts: AnswerFacts) -> [String?] {
+        guard let rival = facts.rival, facts.request == nil else {
+            return [t("Nobody holds {article}."), detail(step(atFreeArticle: facts))]
+        }
+        return [t("{name} is offline, so you can claim {article}.", ["name": subject(rival)])]
     }
 
     private func step(atFreeArticle facts: AnswerFacts) -> String {
@@ -161,7 +185,7 @@ extension Wording {
         case .save: "claim it before you record a save"
         case .report: "claim it before you report changes"
         case .give: "claim it before you hand it over"
-        case nil: facts.rival.map { "\(name($0)), who held it, is gone; claim it" } ?? "claim it"
+        case nil: "you can claim it"
         }
     }
 
@@ -170,34 +194,34 @@ extension Wording {
         let askers = facts.askers.map(name).joined(separator: ", ")
         return switch (facts.refusal, answer.refusal) {
         case (.awaitedHere, _):
-            "another program on this machine is in line for \(article); try again later"
-        case (.leftLine, _): t("You left the line for {article}.")
+            "another program on this machine is in line for \(article). Try again later"
+        case (.leftLine, _): t("You are no longer waiting for {article}.")
         case (.recipient(nil), _):
-            "the recipient of \(article) is no longer a member; name someone else"
+            "the recipient of \(article) is no longer a member. Name someone else"
         case (.recipient(let who), _):
-            "\(name(who)) is not here to take \(article); release it, or give it to someone else"
+            "\(name(who)) is offline, and so cannot get \(article). Release it, or give it to someone else"
         case (.enoughGifts(let who, let limit), _):
-            "\(name(who)) still has \(limit) articles from you, which is the limit; release "
+            "\(name(who)) still has \(limit) articles from you, which is the limit. Release "
                 + "\(article), and ask them to claim it"
         case (_, .cutOff?): facts.doubt
         case (_, .exclusive?)
         where facts.isByAgent && (answer.lock?.holder.agent == nil || facts.request == .give):
             "the user of this machine is working on \(article), and an agent cannot share or end "
-                + "that lock; try again when the user has finished"
+                + "that lock. Try again when the user has finished"
         case (_, .pendingOther?):
-            "\(holder(of: answer.lock)) claimed \(article) and is waiting for acknowledgements"
+            "\(holder(of: answer.lock)) claimed \(article), and is waiting for other machines to confirm that"
         case (_, .agentMustForce?):
             "\(holding(answer.lock)), and people have priority over agents"
         case (_, .heldBySelf?) where facts.request == .give:
-            "you hold \(article) yourself; name someone else as the recipient"
-        case (.notWaiting, .heldBySelf?): "you are not in line for \(article); you hold it"
-        case (_, .heldBySelf?): "you hold \(article) yourself; there is no need to ask for it"
+            "you hold \(article) yourself. Name someone else as the recipient"
+        case (.notWaiting, .heldBySelf?): "you hold \(article), so you are not in line for it"
+        case (_, .heldBySelf?): "you hold \(article) yourself, so there is no need to ask for it"
         case (_, .askedByMany?):
-            "several colleagues are asking for \(article); specify which one to answer: \(askers)"
+            "several colleagues are asking for \(article). Name the one whom you answer: \(askers)"
         case (_, .notAsked?) where askers.isEmpty: "nobody is asking you for \(article)"
-        case (_, .notAsked?): "that member is not asking for \(article); answer \(askers) instead"
+        case (_, .notAsked?): "that member is not asking for \(article). Answer \(askers) instead"
         case (_, .nothingToUndo?):
-            "you have not lost \(article) in the last 10 minutes; claim it, or take it over"
+            "you have not lost \(article) in the last 10 minutes. Claim it, or take it over"
         default: nil
         }
     }
@@ -216,13 +240,13 @@ extension Wording {
         case .pendingOther: [t("{name} has just claimed {article}. Wait, or take it over.", who)]
         case .keptForOther:
             [
-                t("{article} goes to {name} next.", ["name": name(answer.next)]),
+                t("{name} gets {article} next.", ["name": subject(answer.next)]),
                 advice(t("Wait in line, or take it over.")),
             ]
         case .cutOff:
             [
-                t("{name} was the last known holder of {article}, and cannot be reached.", who),
-                t("Wait for a colleague, or take it over anyway."),
+                t("{name} may still hold {article}.", who),
+                t("Wait until you are connected to a colleague, or take it over anyway."),
             ]
         case .needsConfirmation where answer.lock?.state != .held && answer.lock?.isUnsaved == true:
             [blockage(by: answer.lock)]
@@ -262,17 +286,18 @@ extension Wording {
     private func remarks(about lock: Lock?) -> String {
         guard isForTerminal, let lock else { return "" }
         let idle = lock.activity == .idle && lock.away == nil ? idle(since: lock.lastActive) : nil
-        let remarks = lock.warnings + [idle].compactMap(\.self)
+        let doubt = lock.state == .unverified ? "not confirmed" : nil
+        let remarks = lock.warnings + [doubt, idle].compactMap(\.self)
         return remarks.isEmpty ? "" : " (\(remarks.joined(separator: ", ")))"
     }
 
     /// A terminal also learns on which machine they are, and since when.
     package func unsavedChanges(in lock: Lock?) -> String {
         guard isForTerminal, let lock else { return unsavedState(of: lock) }
-        let since = lock.changes.map { " since \(time($0.since)) (\(ago($0.since)))" }
+        let since = lock.changes.map { ", since \(time($0.since))" }
         let member = (lock.holder.editor, lock.holder.device)
         let short = Wording(terminalAbout: article, now: now, members: [member])
-        return "\(short.unsavedState(of: lock)) on \(lock.holder.device)\(since ?? "")"
+        return "\(short.unsavedState(of: lock)) (on \(lock.holder.device)\(since ?? ""))"
     }
 
     package func unsavedState(of lock: Lock?) -> String {
@@ -288,7 +313,7 @@ extension Wording {
     func blockage(by lock: Lock?) -> String {
         join([
             unsavedChanges(in: lock),
-            t("Wait until they are saved, or take the article over without them."),
+            t("Wait until the changes are saved, or take the article over without them."),
         ])
     }
 

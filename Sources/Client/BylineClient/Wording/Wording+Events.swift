@@ -34,8 +34,8 @@ extension Wording {
             return t("You no longer hold {article}, but a program still has it open.")
         case .moved where isForTerminal:
             return event.goesOn == .here
-                ? "\(article) has moved back to one of your earlier sessions"
-                : "\(article) has moved to another of your sessions until that session ends"
+                ? "your lock of \(article) has moved back to one of your earlier sessions"
+                : "your lock of \(article) has moved to another of your sessions until that session ends"
         case .moved: return t("{article} has moved to another of your windows.")
         case .revisionForked:
             guard let saves = event.saves, saves.count == 2 else { return nil }
@@ -50,7 +50,7 @@ extension Wording {
                 detail(event.conflict == true ? nil : revisions)
                     ?? t(
                         "You saved {article} at {first} and {name} at {second}, both from the "
-                            + "same text.",
+                            + "same version.",
                         fork),
                 t("Compare the two, because one may lack the other's changes."),
             ])
@@ -120,9 +120,9 @@ extension Wording {
             t("Unless you answer or work on it within {duration}, it passes to them.", values)
         case .keptWhileUnsaved:
             t(
-                "You keep it while you may have unsaved changes, so give it or close the document "
-                    + "when you have finished.")
-        default: t("You keep it unless you give it.")
+                "You keep it, because you may have unsaved changes. When you have finished, hand it "
+                    + "over or close the document.")
+        default: t("You keep it unless you hand it over.")
         }
     }
 
@@ -135,8 +135,9 @@ extension Wording {
         }
         switch event.answer {
         case .decline? where event.message == nil:
-            return t("{name} declines to hand over {article}.", values)
-        case .decline?: return t("{name} declines to hand over {article}, \"{message}\".", values)
+            return t("{name} declined your request for {article}.", values)
+        case .decline?:
+            return t("{name} declined your request for {article}, saying \"{message}\".", values)
         case .later?:
             let estimate =
                 event.message == nil
@@ -170,7 +171,7 @@ extension Wording {
         if event.by == nil { return t("You waited for {article}, and it is your turn.") }
         return event.reason == .unanswered
             ? t("{name} did not answer, so {article} is yours.", values(of: event))
-            : t("{name} handed {article} over to you.", values(of: event))
+            : t("{name} gave {article} to you.", values(of: event))
     }
 
     private func details(ofReceived lock: Lock?) -> [String?] {
@@ -199,21 +200,22 @@ extension Wording {
         let winner = ["name": name(holder), "device": holder?.device ?? ""]
         return switch reason {
         case .tie: t("You lost {article}: {name} had claimed it too.", winner)
-        case .away: t("You lost {article}: {name} claimed it while you were away.", winner)
+        case .away: t("You lost {article}: {name} claimed it while you were offline.", winner)
         case .outvoted: t("Your claim of {article} lost to a claim by {name}.", winner)
         case .unanswered:
             t("You lost {article}: {name} asked for it, and you did not answer.", winner)
-        case .continued where holder == nil: t("{article} has moved to another of your devices.")
-        case .continued: t("{article} has moved to {device}.", winner)
-        case .expired: t("You lost {article}: this machine was away for more than seven days.")
+        case .continued where holder == nil:
+            t("Your lock of {article} has moved to another of your machines.")
+        case .continued: t("Your lock of {article} has moved to {device}.", winner)
+        case .expired: t("You lost {article}: this machine was offline for more than seven days.")
         case .unwritten:
             t(
                 "You lost {article}: your claim is missing from this machine's database, after a "
-                    + "crash or because the database was replaced; claim it again.")
+                    + "crash or because the database was replaced. Claim it again.")
         case .removed: t("You lost {article}: this machine is no longer a member of the newsroom.")
         case .ended:
             t("You lost {article} to a machine that {name} then took out of the newsroom.", winner)
-        case .undone: t("{article} is released, as you requested before Byline stopped.")
+        case .undone: t("Byline has released {article}, as you requested before it stopped.")
         default: nil
         }
     }

@@ -7,10 +7,11 @@ extension Wording {
         let who = ["name": name]
         return switch state {
         case .editing: nil
-        case .gone: t("{name} is gone.", who)
+        case .gone, .offline: t("{name} is offline.", who)
         case .reserved: t("{name} has reserved it, and is offline.", who)
-        case .offline: t("{name} is offline.", who)
-        case .unreachable: t("{name} cannot be reached, and may still be editing.", who)
+        case .unreachable(isCutOff: true):
+            join([t("You are offline."), t("{name} may still be editing.", who)])
+        case .unreachable: t("{name} is offline, but may still be editing.", who)
         case .unconfirmed: t("This is not confirmed.")
         case .claimPending:
             t(
@@ -64,7 +65,9 @@ extension Event {
         _ lock: Lock, _ state: HolderState, isLooking: Bool, in words: Wording
     ) -> Event {
         // A notification cannot ask again after a refusal, which is certain here.
-        let state = state == .unconfirmed(isCutOff: true) && !isLooking ? .unreachable : state
+        let state =
+            state == .unconfirmed(isCutOff: true) && !isLooking
+            ? .unreachable(isCutOff: true) : state
         let terminal = Wording(terminalAbout: lock.article, now: words.now)
         return Event(.fileHeld, terminal.alert(about: lock, state), of: lock.article) {
             $0.lock = lock

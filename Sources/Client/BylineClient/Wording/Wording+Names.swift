@@ -33,7 +33,7 @@ extension Wording {
     /// The holder's name for the beginning of a sentence, with any away note.
     package func holder(of lock: Lock?) -> String {
         let name = subject(lock?.holder)
-        guard let away = lock?.away else { return name }
+        guard let away = lock?.away, lock?.holder.isSelf == false else { return name }
         return t("{name} (away: \"{note}\")", ["name": name, "note": away.note])
     }
 

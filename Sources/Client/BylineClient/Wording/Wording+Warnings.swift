@@ -12,7 +12,7 @@ extension Wording {
         return switch code {
         case .cutOff:
             t(
-                "Offline: the hub {name} does not answer, so a colleague may be editing too.",
+                "You are offline, because the hub {name} does not answer. A colleague may be editing too.",
                 ["name": name(of: (member.editor, member.device))])
         case .outdatedMember: t("Byline is too old on the machine of {name}.", who)
         case .unsupportedMember: t("Byline should be updated on the machine of {name}.", who)
@@ -40,7 +40,7 @@ extension Wording {
         return switch code {
         case .outdatedMember: t("Byline is too old on this machine.")
         case .unsupportedMember: t("Byline should be updated on this machine.")
-        case .cutOff, .unknownNetwork: t("Offline: a colleague may be editing too.")
+        case .cutOff, .unknownNetwork: t("You are offline, so a colleague may be editing too.")
         case .votersLost: t("Nobody can claim an article, because too many machines were removed.")
         case .notVoter: t("This machine does not confirm claims yet. You can still claim articles.")
         case .excluded: t("This machine is no longer in the newsroom. Ask for a new invitation.")

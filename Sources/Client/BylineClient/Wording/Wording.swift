@@ -4,7 +4,7 @@ internal import Languages
 /// Writes messages about one article from codes and fields.
 ///
 /// An editor gets whole sentences in the editor's language, with short names. A terminal gets the
-/// same sentences in English, as the clauses of one sentence, and more details.
+/// same sentences in English, and more details. Its text has no initial capital and no final period.
 package struct Wording: Sendable {
     package typealias Member = (editor: String, device: String)
 
@@ -56,14 +56,29 @@ package struct Wording: Sendable {
     package func t(_ message: String, _ values: [String: String] = [:]) -> String {
         let values = values.merging(["article": article]) { given, _ in given }
         guard isForTerminal else { return language.t(message, values.mapValues(\.safeForEditor)) }
-        return Placeholders.fill(Self.clauses(of: message), with: values)
+        return Placeholders.fill(Self.clause(of: message), with: values)
+    }
+
+    /// Translates a message whose form depends on `{count}`.
+    package func tn(_ one: String, _ many: String, _ count: Int, _ values: [String: String])
+        -> String
+    {
+        guard isForTerminal else {
+            return language.tn(one, many, count, values.mapValues(\.safeForEditor))
+        }
+        return t(count == 1 ? one : many, values.merging(["count": "\(count)"]) { $1 })
     }
 
     /// Shows an English clause that the catalogue cannot have, such as a system's error.
     package func untranslated(_ clause: String) -> String {
-        if isForTerminal { return clause }
-        let beginsWithName = !article.isEmpty && clause.hasPrefix(article)
-        return (beginsWithName ? clause + "." : clause.asSentence).withoutControls
+        isForTerminal ? clause : (capitalized(clause) + ".").withoutControls
+    }
+
+    /// The article's id and a member's name keep their case.
+    private func capitalized(_ clause: String) -> String {
+        let names = [article] + members.map(\.editor)
+        let beginsWithName = names.contains { clause.hasPrefix($0 + " ") }
+        return beginsWithName ? clause : String(clause.asSentence.dropLast())
     }
 
     /// A clause that only a terminal gets.
@@ -74,19 +89,17 @@ package struct Wording: Sendable {
 
     /// Makes one message of several.
     package func join(_ messages: [String?]) -> String {
-        messages.compactMap(\.self).joined(separator: isForTerminal ? "; " : " ")
+        let all = messages.compactMap(\.self)
+        guard isForTerminal else { return all.joined(separator: " ") }
+        return (all.prefix(1) + all.dropFirst().map(capitalized)).joined(separator: ". ")
     }
 
-    /// Turns "You lost it. Ask {name}." into "you lost it; ask {name}".
-    private static func clauses(of message: String) -> String {
+    /// Turns "You lost it. Ask {name}." into "you lost it. Ask {name}".
+    private static func clause(of message: String) -> String {
         guard message.hasSuffix(".") else { return message }
-        var beginsSentence = true
-        let words = message.dropLast().split(separator: " ").map { word -> String in
-            let text = beginsSentence && word != "Byline" ? word.lowercased() : String(word)
-            beginsSentence = word.hasSuffix(".")
-            return beginsSentence ? "\(text.dropLast());" : text
-        }
-        return words.joined(separator: " ")
+        let text = message.dropLast()
+        return text.hasPrefix("Byline")
+            ? String(text) : text.prefix(1).lowercased() + text.dropFirst()
     }
 
     package func time(_ time: Timestamp) -> String { timeMark ?? time.minute(now: now) }

@@ -73,7 +73,7 @@ struct ArticleHints {
         guard let first = meant.first?.0 else {
             return Failure(
                 .usage,
-                "\(typed.argument) is a shortened name; give the whole id, which "
+                "\(typed.argument) is a shortened name. Give the whole id, which "
                     + "`byline locks --json` shows")
         }
         var failure = Failure(
@@ -139,7 +139,7 @@ struct ArticleHints {
     private func text(for typed: TypedArticle, similar: [(String, Holder?)]) -> String {
         Output.keepWhole([typed.id])
         let risk = use == .claims && !typed.isInFolder ? ", so a claim of it locks no file" : ""
-        return "\(typed.id) is a different article from \(list(similar))\(risk); for "
+        return "\(typed.id) is a different article from \(list(similar))\(risk). For "
             + (similar.count == 1 ? "that one" : "the first")
             + ", run `\(command(replacing: typed, by: similar[0].0))`"
     }

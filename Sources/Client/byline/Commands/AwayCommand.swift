@@ -9,20 +9,22 @@ struct AwayCommand: AsyncParsableCommand {
             Colleagues see the note beside your name, and when their claim of one of your articles \
             is refused. The note stays until you clear it, or until you claim, ask for or wait for \
             an article. You keep your locks. In a queue, you stand behind the others until the \
-            note ends.
+            note ends. The note counts for all your linked machines.
 
             EXAMPLES
               byline away "lunch, back at 14:00"
               byline away --clear
             """)
 
-    @Argument(help: "The note; at most 256 bytes.")
-    var note: String?
+    @Argument(help: ArgumentHelp("The note, of at most 256 bytes.", valueName: "note"))
+    var words: [String] = []
 
     @Flag(name: .long, help: "Remove the note.")
     var clear = false
 
     @OptionGroup var daemon: DaemonOptions
+
+    private var note: String? { words.isEmpty ? nil : words.joined(separator: " ") }
 
     func validate() throws {
         guard clear ? note == nil : note?.isEmpty == false else {
@@ -37,7 +39,9 @@ struct AwayCommand: AsyncParsableCommand {
             Output.error("byline: \(remark)")
         }
         if daemon.json { return try Output.json(presence) }
-        let text = presence.away.map { "You are away: \"\($0.note)\"." } ?? "You are not away."
+        let text =
+            presence.away.map { "Colleagues now see your away note: \"\($0.note)\"." }
+            ?? "You have no away note."
         try Output.lines([text])
     }
 }

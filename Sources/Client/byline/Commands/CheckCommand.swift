@@ -30,8 +30,8 @@ struct CheckCommand: AsyncParsableCommand {
                   or a different revision was saved last
               4   the claim is pending until a majority acknowledges it (policy quorum)
               5   the daemon is not responding
-              6   unverified: this machine is offline, has just woken or started, or does
-                  not know the claim; or you are alone and must claim the article again
+              6   no confirmation: this machine is offline, has just woken or started,
+                  or does not know the claim; or you are alone and must claim again
               64  usage error, or the token belongs to two claims and --claim is missing
             """)
 

@@ -7,11 +7,11 @@ struct ClaimCommand: AsyncParsableCommand {
         commandName: "claim",
         abstract: "Lock an article so that you can edit it.",
         discussion: """
-            You can claim an article that is free or orphaned, which means that its holder has \
+            You can claim an article that is free, or whose holder has \
             been offline for 15 s. If someone else holds it, or its offline holder has unsaved \
             changes, the command names the holder and exits with status 3; see `byline take`. \
             Claiming an article that you already hold keeps its token, changes its note, title or \
-            desk if you give one, and verifies the lock if you are alone in the office.
+            desk if you give one, and confirms the lock if you are alone in the office.
 
             The lock stays until you release it, even if you open and close the article meanwhile.
 
@@ -24,7 +24,7 @@ struct ClaimCommand: AsyncParsableCommand {
             directories.
 
             With --wait, you join the article's queue and see your position. When the article is \
-            released or orphaned, it passes to the member who has waited longest. You leave the \
+            free again, it passes to the person who has waited longest. You leave the \
             queue when you press Ctrl-C, run `byline unwait`, or reach the time limit (exit status \
             3). The time limit also runs while this machine is asleep.
 

@@ -37,7 +37,7 @@ enum CommandName {
         "follow": "watch", "tail": "watch", "events": "watch", "info": "status",
         "create": "init", "found": "init", "reply": "answer", "request": "ask", "web": "board",
         "quit": "leave", "wait": "claim --wait", "back": "away --clear", "add": "invite",
-        "kick": "remove",
+        "kick": "remove", "reserve": "claim --reserve",
         "start": "daemon start", "stop": "daemon stop", "restart": "daemon restart",
         "logs": "daemon logs",
         "save": "saved", "explain": "why", "settings": "config", "options": "config",

@@ -112,7 +112,8 @@ struct DaemonCommand: AsyncParsableCommand {
         let fixed = try HomeLocation(home: ServiceAccount.home)
         guard try home.home == nil || home.selection() == fixed else {
             throw Failure(
-                .usage, "the always-on member's home is always \(fixed.state); leave out --home")
+                .usage,
+                "the always-on member's data directory is always \(fixed.state); leave out --home")
         }
         return fixed
     }
@@ -151,7 +152,9 @@ struct DaemonCommand: AsyncParsableCommand {
     /// Returns the error for a machine without systemd, or a home that the unit does not manage.
     private static func unavailable(_ home: HomeLocation) -> Failure {
         let reason =
-            home.named.map { "systemd manages only the daemon of your default home, not of \($0)" }
+            home.named.map {
+                "systemd manages only the daemon of your default data directory, not of \($0)"
+            }
             ?? "no systemd user instance with \(UserUnit.name) is running"
         return Failure(
             .other,

@@ -44,7 +44,7 @@ struct DoctorCommand: AsyncParsableCommand {
             await onThread { Result { try option.location() } }
         }
         guard let home = try located?.get() else {
-            return DoctorReport(stalledDiskHolding: option.home ?? "the daemon's home")
+            return DoctorReport(stalledDiskHolding: option.home ?? "the data directory")
         }
         return try await DaemonProgram.readOutput(
             ["doctor"] + (home.named.map { ["--home=\($0)"] } ?? [])

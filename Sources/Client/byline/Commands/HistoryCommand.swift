@@ -11,8 +11,8 @@ struct HistoryCommand: AsyncParsableCommand {
             records every lock change that it learns of, with the signed entry as evidence, and \
             keeps it for 90 days (`bylined --history-days`). It fetches missed changes from other \
             members when it connects to them. FROM and UNTIL are times on the holder's clock. \
-            LEARNED, shown for a single article, is when your daemon, or the daemon that reported \
-            the claim, learned of it.
+            Today's times have no date. --verbose adds LEARNED, which is when your daemon, or the \
+            daemon that reported the claim, learned of it.
 
             Entries are ordered by FROM, the newest last. If a holder's clock was wrong, that \
             holder's entry can therefore appear in the wrong place.
@@ -68,6 +68,9 @@ struct HistoryCommand: AsyncParsableCommand {
     @Flag(name: .long, help: "With --json, include the signed changes that prove each entry.")
     var evidence = false
 
+    @Flag(name: .long, help: "Also show when each claim became known.")
+    var verbose = false
+
     @OptionGroup var daemon: DaemonOptions
 
     func validate() throws {
@@ -82,7 +85,7 @@ struct HistoryCommand: AsyncParsableCommand {
     func run() async throws {
         let query = try query(now: Clock.now())
         let (history, status) = try await daemon.home.askWithStatus { try await $0.history(query) }
-        defer { status?.caveat?.print() }
+        status?.caveat?.print()
         if history.tenures.isEmpty { await hints.print() }
         if history.isCut, csv || daemon.json {
             let export = try HistoryExport(isCSV: csv)
@@ -97,7 +100,8 @@ struct HistoryCommand: AsyncParsableCommand {
         } else if query.at != nil {
             try Output.lines(history.tenures.map(\.text))
         } else {
-            try HistoryText.printTable(history.tenures, ofOneArticle: query.article != nil)
+            try HistoryText.printTable(
+                history.tenures, ofOneArticle: query.article != nil, isVerbose: verbose)
         }
         guard history.isCut else { return }
         Output.error(
@@ -164,8 +168,7 @@ struct HistoryCommand: AsyncParsableCommand {
             ? "No matching lock\(article.map { " of \($0)" } ?? "") is in the history"
             : "Nobody held \(article ?? "a matching article") at that time"
         let journal =
-            begins.map { "your daemon's journal begins on \($0.dayAndMinute)" }
-            ?? "your daemon's journal is empty"
-        return "\(what), as far as this machine knows; \(journal)."
+            begins.map { "Its history begins on \($0.dayAndMinute)" } ?? "Its history is empty"
+        return "\(what), as far as this machine knows. \(journal)."
     }
 }

@@ -50,7 +50,7 @@ struct InitCommand: AsyncParsableCommand {
             home, noting: "the new newsroom gets the policy \(policy.rawValue)"
         ) {
             "\(home.state) already belongs to the newsroom \($0.newsroom.withoutControls): "
-                + "leave it with --replace, or choose another home with --home"
+                + "leave it with --replace, or choose another data directory with --home"
         }
         let names = try names.names(keeping: former?.member)
         let options = [

@@ -111,14 +111,14 @@ struct JoinCommand: AsyncParsableCommand {
     private func refusal(of former: StoredMembership, in home: HomeLocation) -> String? {
         let newsroom = former.newsroom.withoutControls
         guard former.isOnlyMember else {
-            return "you are already a member of the newsroom \(newsroom), with the home "
+            return "you are already a member of the newsroom \(newsroom), with the data directory "
                 + "\(home.state); to leave it for another one, add --replace; to join another "
-                + "one too, choose a new home with --home"
+                + "one too, choose a new data directory with --home"
         }
         guard isatty(STDIN_FILENO) != 1 else { return nil }
         return "\(home.state) already belongs to the newsroom \(newsroom), whose only member you "
             + "are; to leave it, add --replace, or run `byline leave\(home.option)`; to add a "
-            + "second member on this machine, choose a new home with --home"
+            + "second member on this machine, choose a new data directory with --home"
     }
 
     private func wholeCode() throws(Failure) -> String {

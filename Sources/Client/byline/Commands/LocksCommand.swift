@@ -11,19 +11,21 @@ struct LocksCommand: AsyncParsableCommand {
         discussion: """
             It lists the locks that this machine knows of. STATUS has these warnings:
 
-              unsaved     the holder has changes that are not saved yet
-              reserved    the lock stays while its holder is offline
-              orphaned    the holder has been offline for 15 s; anyone may claim the
-                          article, unless it has unsaved changes
-              unverified  your daemon cannot confirm the lock
-              pending     nobody holds the article until a majority has acknowledged
-                          the claim (policy quorum)
+              unsaved         the holder has changes that are not saved yet
+              reserved        the lock stays while its holder is offline
+              offline         the holder's machine cannot be reached
+              may be claimed  the holder has been offline for 15 s, and has no unsaved
+                              changes
+              not confirmed   somebody else may hold the article by now
+              pending         nobody holds the article until a majority has confirmed
+                              the claim (policy quorum)
 
             ABOUT has the title, the note, the desk and who is waiting. In a narrow terminal, it \
             is shortened or omitted. Nothing is omitted in a pipe.
 
-            --verbose adds each lock's token. For your own articles, SEEN BY then shows how many \
-            machines have acknowledged your claim, including this one.
+            --verbose adds each lock's token, and its state as --json names it. For your own \
+            articles, SEEN BY then shows how many machines have confirmed your claim, including \
+            this one.
 
             EXAMPLES
               byline locks

@@ -11,8 +11,9 @@ struct NoticesCommand: AsyncParsableCommand {
             across restarts, until you mark it as seen: run this command, press Enter in `byline \
             watch`, or press OK on the board. Scripts should pass --keep.
 
-            It also lists the articles that a colleague gave you unasked, and the requests that \
-            you missed. Those notices end with the lock, or when the daemon restarts.
+            It also lists the articles that have come to you while none of your programs was \
+            waiting for them, and the requests that you missed. Those notices end with the lock, \
+            or when the daemon restarts.
 
             Alerts about your files are listed too. An alert about possible loss, such as an \
             overwritten save, stays across restarts until you have seen it or its versions expire. \
@@ -47,10 +48,10 @@ struct NoticesCommand: AsyncParsableCommand {
                 try Output.lines(["You have seen all your notices."])
             } else {
                 let now = Clock.now()
-                let rows = notices.map { notice in
-                    [
-                        Cell(notice.at?.minute(now: now) ?? "-", .faint), Cell(Hints.text(notice)),
-                    ]
+                let rows = notices.flatMap { notice in
+                    let time = Cell(notice.at?.minute(now: now) ?? "-", .faint)
+                    return [[time, .paragraph(notice.localText.asSentence)]]
+                        + notice.nextSteps.lines.map { [Cell(""), Cell($0)] }
                 }
                 try Output.table(["WHEN", "WHAT HAPPENED"], rows, orElse: remedy)
             }

@@ -83,7 +83,6 @@ struct ArticleArgument: ParsableArguments {
 
     @Argument(help: help, completion: .articles)
     var article: String
-
 }
 
 /// An article, and the command to run while it is held or viewed.

@@ -7,7 +7,7 @@ struct PromoteCommand: AsyncParsableCommand {
         abstract: "Make a member an admin.",
         discussion: """
             For admins only. An admin can invite and remove members, and appoint other admins. A \
-            second admin helps while the first is away, but cannot remove a more senior admin's \
+            second admin helps while the first is absent, but cannot remove a more senior admin's \
             machine. If the founder's machine is lost, you need `byline recover` with the recovery \
             code, or a new newsroom: `byline init --replace`. The only way to undo a promotion is \
             `byline remove`.

@@ -8,7 +8,7 @@ struct PromptCommand: ParsableCommand {
         discussion: """
             Prints one short line for a shell prompt or a status bar. `budget-2025 +2 ?1` means \
             that you hold three articles, and that one colleague has asked for one of them. The \
-            line ends with `unverified` if your daemon cannot confirm that you still hold them. \
+            line ends with `unconfirmed` if your daemon cannot confirm that you still hold them. \
             Prints nothing if you hold no articles or the daemon is not responding.
 
             EXAMPLES
@@ -39,7 +39,7 @@ struct PromptCommand: ParsableCommand {
             name.contains("/") ? name.cutInMiddle(toCells: limit) : name.cut(toCells: limit),
             mine.count > 1 ? "+\(mine.count - 1)" : nil,
             questions > 0 ? "?\(questions)" : nil,
-            mine.contains { $0.state == .unverified } ? "unverified" : nil,
+            mine.contains { $0.state == .unverified } ? "unconfirmed" : nil,
         ]
         try Output.lines([words.compactMap { $0 }.joined(separator: " ")])
     }

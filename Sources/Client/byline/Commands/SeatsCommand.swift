@@ -8,7 +8,7 @@ struct SeatsCommand: ParsableCommand {
         abstract: "Let colleagues with a Mac, Windows or a phone take part in a browser.",
         discussion: """
             A guest does not install anything, and uses the board or a CMS in a browser. This \
-            machine runs a daemon for each guest account (seat), so use a machine that is always \
+            machine runs a daemon for each guest account, so use a machine that is always \
             on.
 
             EXAMPLES
@@ -105,7 +105,7 @@ struct SeatsCommand: ParsableCommand {
             if daemon.json { return try Output.json(list) }
             let state =
                 list.problem?.asSentence ?? list.url.map { "Guests reach this machine at \($0)." }
-                ?? "Seats are disabled; `byline seats enable` starts their gateway."
+                ?? "Guest accounts are disabled. `byline seats enable` starts their gateway."
             try Output.lines([state] + fingerprintLines(list.fingerprint))
             guard !list.seats.isEmpty else { return }
             let rows = list.seats.map { seat in
@@ -115,7 +115,7 @@ struct SeatsCommand: ParsableCommand {
                     Cell(seat.signedIn ? "signed in" : link ?? "signed out"),
                 ]
             }
-            try Output.table(["GUEST", "SEAT", "BROWSER"], rows)
+            try Output.table(["GUEST", "STATE", "BROWSER"], rows)
         }
     }
 
@@ -149,7 +149,7 @@ struct SeatsCommand: ParsableCommand {
         func run() async throws {
             if !consent.yes {
                 try consent.confirm(
-                    "\(name) would be removed from the newsroom, and lose her locks")
+                    "\(name) would be removed from the newsroom, and lose all locks")
             }
             let list = try await daemon.changeSeats(.removeSeat, SeatRequest(name: name))
             try daemon.json ? Output.json(list) : Output.lines(["\(name) has been removed."])

@@ -107,16 +107,16 @@ struct TakeCommand: AsyncParsableCommand {
     /// Prompts on standard error, so that standard output contains only the result.
     private static func confirm(_ lock: Lock) throws(Failure) {
         let now = Clock.now()
+        let words = Wording(terminalAbout: lock.article, now: now)
         let facts = [
             Phrases.heldBy(lock, now: now),
             lock.lastActive.map { "\(lock.holder.editor) was active \(Clock.ago($0, now: now))" },
-            lock.isUnsaved
-                ? Wording(terminalAbout: lock.article, now: now).unsavedChanges(in: lock) : nil,
+            lock.isUnsaved ? words.unsavedChanges(in: lock) : nil,
         ]
         let question = "\(facts.compactMap(\.self).joined(separator: ". ")). Take it over? [y/N]"
         let reply = Prompt.ask(question.withoutControls)?.lowercased()
         guard reply == "y" || reply == "yes" else {
-            throw Failure(.other, "not taken over; nothing changed")
+            throw Failure(.other, "you did not take it over, so nothing has changed")
         }
     }
 }

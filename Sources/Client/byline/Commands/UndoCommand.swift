@@ -35,6 +35,6 @@ struct UndoCommand: AsyncParsableCommand {
             return try await ArticleWait.settled(
                 answer, having: nil, within: DurationArgument.acks.duration, through: client)
         }
-        try answer.print(json: daemon.json)
+        try answer.print(about: named, json: daemon.json)
     }
 }

@@ -56,6 +56,7 @@ struct WatchCommand: AsyncParsableCommand {
             }
             var memory = WatchMemory()
             var caveats = CaveatChanges()
+            var lines = EventLines()
             try await StreamFollower.follow {
                 try await client.events(EventFilter(desk: desk))
             } each: { event -> Void? in
@@ -63,9 +64,11 @@ struct WatchCommand: AsyncParsableCommand {
                     let line =
                         daemon.json
                         ? try Output.compact(event)
-                        : Output.wrapping(
-                            "\(Clock.now().second)  \(Hints.text(event))",
-                            at: Terminal.size?.columns)
+                        : lines.line(for: event).map {
+                            Output.wrapping(
+                                "\(Clock.now().second)  \($0)", at: Terminal.size?.columns)
+                        }
+                    guard let line else { continue }
                     guard try Output.writeStreamLine(line) else { return () }
                 }
                 return nil

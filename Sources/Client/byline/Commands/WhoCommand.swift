@@ -9,8 +9,8 @@ struct WhoCommand: AsyncParsableCommand {
             Each person has one row. `active` means that the person has worked on their machine in \
             the last two minutes, and `idle` shows for how long they have not. `away` shows their \
             note; see `byline away`. `online` means that their activity is unknown. While your own \
-            machine is offline, colleagues are `unreachable` instead of `offline`, because they \
-            may still be working.
+            machine is offline, you see only when each colleague was last seen, because they may \
+            still be working.
 
             ARTICLES lists what each person holds, and what they are only reading. --desk lists \
             only those who hold an article of that desk. --verbose shows a row for each machine.
@@ -68,7 +68,7 @@ struct WhoCommand: AsyncParsableCommand {
 
     private func showLinks() async throws {
         let (members, status) = try await daemon.home.askWithStatus { try await $0.links() }
-        defer { status?.caveat?.print() }
+        status?.caveat?.print()
         if daemon.json { return try Output.json(members) }
         guard members.count > 1 else {
             return try Output.lines(["You are the only member. `byline invite` invites another."])

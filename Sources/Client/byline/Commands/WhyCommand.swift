@@ -26,6 +26,12 @@ struct WhyCommand: AsyncParsableCommand {
         let explanation = try await daemon.home.ask { try await $0.explain(article) }
         if explanation.lock?.holder.isSelf != true { await hints.print() }
         if daemon.json { return try Output.json(explanation) }
-        try Output.lines(explanation.localSentences(isVerbose: detail.verbose).map(\.asSentence))
+        var promises: [String] = []
+        if let lock = explanation.lock, lock.line.contains(where: { $0.expectedAt != nil }) {
+            let members = try await daemon.home.ask { try await $0.presence() }
+            promises = Phrases.promises(about: lock, in: Wording(naming: members))
+        }
+        let sentences = explanation.localSentences(isVerbose: detail.verbose).map(\.asSentence)
+        try Output.lines(sentences.prefix(1) + promises + sentences.dropFirst())
     }
 }

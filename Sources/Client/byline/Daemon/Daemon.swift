@@ -107,6 +107,7 @@ struct DaemonOptions: ParsableArguments {
     func perform<Request: ArticleRequest>(
         _ operation: APIOperation<Request, LockAnswer>, _ article: String, _ request: Request
     ) async throws {
-        try await home.ask { try await $0.perform(operation, article, request) }.print(json: json)
+        try await home.ask { try await $0.perform(operation, article, request) }.print(
+            about: article, json: json)
     }
 }

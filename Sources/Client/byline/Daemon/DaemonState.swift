@@ -42,7 +42,7 @@ struct DaemonState: Encodable {
 
     let home: String
     let daemon: Process
-    /// Nil if systemd does not manage this home.
+    /// Nil if systemd does not manage this data directory.
     let unit: Unit?
     let version: String?
     let pid: Int32?
@@ -102,7 +102,10 @@ struct DaemonState: Encodable {
 
         return [
             [Cell("daemon"), Cell(process, daemon == .running ? .good : .warning)],
-            [Cell("unit"), Cell(unit?.summary ?? "none: systemd does not manage this home")],
+            [
+                Cell("unit"),
+                Cell(unit?.summary ?? "none: systemd does not manage this data directory"),
+            ],
             [Cell("home"), Cell(home)],
         ]
     }

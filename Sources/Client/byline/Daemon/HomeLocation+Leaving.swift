@@ -71,7 +71,7 @@ extension StoredMembership {
         let facts: [String?] = [
             "you would leave \(name) and its other members",
             articles.isEmpty ? nil : "you would release \(Phrases.list(articles))",
-            guests.isEmpty ? nil : "the seats of your guests would end: \(Phrases.list(guests))",
+            guests.isEmpty ? nil : "the accounts of your guests would end: \(Phrases.list(guests))",
             guestArticles.isEmpty
                 ? nil : "their articles would become free: \(Phrases.list(guestArticles))",
             "its key, invites, device links and history would be set aside",

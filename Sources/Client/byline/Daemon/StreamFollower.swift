@@ -51,7 +51,7 @@ struct OutageReporter {
     mutating func begin() {
         guard !isAway else { return }
         isAway = true
-        notify("lost the connection to the daemon; this command continues when it is back")
+        notify("the daemon does not answer. This command continues when it is back")
     }
 
     mutating func end() {

@@ -17,7 +17,9 @@ extension EditCommand {
             let wasHeld = before.map { $0.holder.isSelf && !$0.isUnopened } ?? false
             let answer = try await obtain(article, in: session, through: client, wasHeld: wasHeld)
             guard answer.outcome == .held, let lock = answer.lock else {
-                return notObtained(Hints.text(answer), isPending: answer.outcome == .pending)
+                return notObtained(
+                    answer.localText + answer.nextSteps().inline,
+                    isPending: answer.outcome == .pending)
             }
             if let loss = await loss(of: lock, through: client) { return notObtained(loss) }
             hearing.yield(.held)
@@ -91,7 +93,7 @@ extension EditCommand {
         if let current, current.holder.isSelf {
             if current.claim == lock.claim || current.since == lock.since { return nil }
         }
-        let holder = current.map { "; " + Phrases.heldBy($0, now: Clock.now()) } ?? ""
+        let holder = current.map { ". Now " + Phrases.heldBy($0, now: Clock.now()) } ?? ""
         return "you got \(lock.article) and lost it again, so \(target.command[0]) was not "
             + "started\(holder)"
     }

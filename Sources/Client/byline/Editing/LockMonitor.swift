@@ -34,14 +34,14 @@ struct LockMonitor: Sendable {
             isInDoubt = true
             let doesStop = options.onUnverified == .stop
             if doesStop { child.stop() }
-            let outcome =
-                doesStop ? "so \(command) is suspended for now" : "so someone else may get it"
-            printMessage("\(article) is unverified, \(outcome): \(why)")
+            let outcome = doesStop ? ", so \(command) is suspended for now" : ""
+            printMessage(
+                Wording.terminal.join(["your lock of \(article) is not confirmed\(outcome)", why]))
         }
         func trust() {
             guard isInDoubt else { return }
             isInDoubt = false
-            printMessage("\(article) is verified: you hold it")
+            printMessage("your lock of \(article) is confirmed again")
             child.resume()
         }
         for await item in news {
@@ -81,11 +81,11 @@ struct LockMonitor: Sendable {
         }
     }
 
-    private static let cutOff = "this machine cannot confirm the holder; `byline check` says why"
+    private static let cutOff = "someone else may get it. `byline check` says why"
 
     private func lossDuringOutageMessage() async -> String {
         let lock = try? await client.lock(of: article)
-        let who = lock.map { "; " + Phrases.heldBy($0, now: Clock.now()) } ?? ""
+        let who = lock.map { ". Now " + Phrases.heldBy($0, now: Clock.now()) } ?? ""
         return "you lost \(article): it was released while the daemon was unavailable\(who)"
     }
 
@@ -94,7 +94,7 @@ struct LockMonitor: Sendable {
         switch options.onLoss {
         case .warn:
             printMessage(
-                "\(command) is still running; save your work elsewhere, not over \(article)")
+                "\(command) is still running. Save your work elsewhere, and not over \(article)")
             child.resume()
         case .term:
             printMessage("terminating \(command)")

@@ -12,7 +12,7 @@ struct Cell {
 
     /// What a table gives up in order to fit, the least important first.
     enum Step: CaseIterable, Comparable {
-        case directories, laterArticles, endsOfNotes, notes, details, longNames, middlesOfIDs
+        case directories, laterArticles, endsOfNotes, longNamesAndIDs, notes, details, middlesOfIDs
         case endsOfNames
 
         /// Whether it removes parts, from the left column first, instead of shortening the widest.
@@ -21,14 +21,18 @@ struct Cell {
 
     /// The fewest cells in which a shortened text is still worth reading.
     static let narrowest = 12
-    /// A name is cut to this width before any id is, so that one long name spoils no other rows.
-    private static let longName = 24
+    /// A name or an id is cut to this width before anything is omitted, so that one long text
+    /// spoils no other rows.
+    private static let longName = 14
+    private static let longID = 20
 
     let text: String
     let style: Style
     /// The width in terminal cells.
     let width: Int
     private(set) var isParagraph = false
+    /// The cell without its quoted note; nil if it has none.
+    private(set) var withoutNote: (() -> Cell)?
     /// Returns the longest form that has at most a width or, if there is none, the shortest form.
     private let shortened: (_ width: Int, _ last: Step) -> String?
 
@@ -70,11 +74,17 @@ extension Cell {
     }
 
     /// A name or a short phrase, which is cut last. Its `remark`, such as " (you)", is never cut.
-    static func name(_ name: String, remark: String = "", _ style: Style = .plain) -> Cell {
-        Cell(name + remark, style) { width, last in
-            guard last >= .longNames else { return nil }
+    ///
+    /// - Parameter others: the names and devices from which these must still differ.
+    static func name(
+        _ name: String, on device: String? = nil, among others: ShortPaths = ShortPaths([]),
+        remark: String = "", _ style: Style = .plain
+    ) -> Cell {
+        Cell(name + (device.map { " on " + $0 } ?? "") + remark, style) { width, last in
+            guard last >= .longNamesAndIDs else { return nil }
             let least = last == .endsOfNames ? narrowest : longName
-            return name.withoutControls.cut(toCells: max(least, width - remark.cells)) + remark
+            let end = (device.map { " on " + others.cutAtEnd($0, toCells: least) } ?? "") + remark
+            return others.cutAtEnd(name, toCells: max(least, width - end.cells)) + end
         }
     }
 
@@ -93,11 +103,13 @@ extension Cell {
     /// This cell followed by a quoted note, as in `away: "lunch"`.
     func quoting(_ note: String?) -> Cell {
         guard let note else { return self }
-        return Cell("\(text): \"\(note)\"", style) { limit, last in
+        var cell = Cell("\(text): \"\(note)\"", style) { limit, last in
             let room = limit - width - ": \"\"".cells
             return Self.shortenedNote(note, to: room, upTo: last).map { "\(text): \"\($0)\"" }
                 ?? fitted(to: limit, upTo: last).text
         }
+        cell.withoutNote = { self }
+        return cell
     }
 
     private static func shortenedNote(_ text: String, to width: Int, upTo last: Step) -> String? {
@@ -109,7 +121,8 @@ extension Cell {
     /// An article's id or a path, which must still differ from the column's other `paths`.
     static func path(_ path: String, among paths: ShortPaths, _ style: Style = .plain) -> Cell {
         Cell(path, style) { width, last in
-            last >= .middlesOfIDs ? paths.cut(path, toCells: max(narrowest, width)) : paths[path]
+            guard last >= .longNamesAndIDs else { return paths[path] }
+            return paths.cut(path, toCells: max(last >= .middlesOfIDs ? narrowest : longID, width))
         }
     }
 }

@@ -3,34 +3,42 @@ internal import BylineClient
 /// Formats the history as a table or as CSV.
 enum HistoryText {
     /// Prints a table, followed by any hand-over remarks.
-    static func printTable(_ tenures: [PastTenure], ofOneArticle: Bool) throws(Failure) {
+    static func printTable(_ tenures: [PastTenure], ofOneArticle: Bool, isVerbose: Bool)
+        throws(Failure)
+    {
         let paths = ShortPaths(tenures.map(\.article))
+        let editors = ShortPaths(tenures.map(\.holder.editor))
         let rows = tenures.map { tenure -> [Cell] in
-            [
-                start(of: tenure), Cell(until(tenure)),
-                ofOneArticle
-                    ? .detail(tenure.learned.dayAndMinute, .faint)
-                    : .path(tenure.article, among: paths, .strong),
-                .name(editor(tenure.holder)),
+            let cells: [Cell?] = [
+                cell(tenure.since), Cell(until(tenure)),
+                isVerbose ? cell(tenure.learned, .faint) : nil,
+                ofOneArticle ? nil : .path(tenure.article, among: paths, .strong),
+                .name(editor(tenure.holder), among: editors),
                 .name(ending(tenure), tenure.end == nil ? .good : .plain),
             ]
+            return cells.compactMap(\.self)
         }
-        let what = ofOneArticle ? "LEARNED" : "ARTICLE"
-        try Output.table(["FROM", "UNTIL", what, "EDITOR", "HOW IT ENDED"], rows)
+        let header = [
+            "FROM", "UNTIL", isVerbose ? "LEARNED" : nil, ofOneArticle ? nil : "ARTICLE", "EDITOR",
+            "HOW IT ENDED",
+        ]
+        try Output.table(header.compactMap(\.self), rows)
         let remarks = tenures.compactMap { tenure in
             tenure.end?.remark.map {
-                "\(tenure.article), until \(until(tenure)): \($0)".withoutControls
+                "The lock of \(tenure.article) ended at \(until(tenure)): \($0).".withoutControls
             }
         }
         if !remarks.isEmpty { try Output.lines([""] + remarks) }
     }
 
-    /// A narrow table omits the year, and today's date.
-    private static func start(of tenure: PastTenure) -> Cell {
-        let whole = tenure.since.dayAndMinute
-        let omitted = tenure.since.isSameDay(as: Clock.now()) ? "2025-11-23 " : "2025-"
-        return Cell(whole) { _, last in
-            last >= .details ? String(whole.dropFirst(omitted.count)) : nil
+    /// Omits today's date. A narrow table also omits the year of other days.
+    private static func cell(_ time: Timestamp, _ style: Cell.Style = .plain) -> Cell {
+        let whole = time.dayAndMinute
+        if time.isSameDay(as: Clock.now()) {
+            return Cell(String(whole.dropFirst("2025-11-23 ".count)), style)
+        }
+        return Cell(whole, style) { _, last in
+            last >= .details ? String(whole.dropFirst("2025-".count)) : nil
         }
     }
 

@@ -118,8 +118,9 @@ private struct Look {
             case .link: ("T", "TCP", "directly, over a TCP link; multicast does not arrive", .plain)
             case .relay: ("R", "relayed", "only through other members", .plain)
             case .unheard:
-                ("X", "NOT HEARD", "nothing arrives, but it is not known to be gone", .warning)
-            case .gone: ("-", "gone", "nothing arrives, and your daemon sees it as gone", .faint)
+                ("X", "NOT HEARD", "nothing arrives, but it is not known to be offline", .warning)
+            case .gone:
+                ("-", "offline", "nothing arrives, and your daemon sees it as offline", .faint)
             case .unknown: ("?", "unknown", "the member of that row has not reported it", .faint)
             }
         word = term

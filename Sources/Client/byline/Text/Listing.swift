@@ -47,7 +47,7 @@ struct Listing {
         if let caveat, caveat.isRemoval, !isJSON {
             return try Output.lines([caveat.text.asSentence])
         }
-        if isJSON { try Output.json(json) } else { try text() }
         caveat?.print()
+        if isJSON { try Output.json(json) } else { try text() }
     }
 }

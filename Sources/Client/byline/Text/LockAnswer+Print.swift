@@ -12,11 +12,8 @@ extension LockAnswer {
         if json { try Output.json(self, orElse: remedy) }
         if let warning { Output.error("byline: warning: \(warning)") }
         guard outcome.isSuccess else {
-            let commands = (lock?.article ?? article).map { NextStep.lines(after: self, on: $0) }
-            var failure = Failure(
-                outcome == .pending ? .pending : .notHeld,
-                commands?.isEmpty == false ? localText : Hints.text(self), about: lock)
-            failure.commands = commands ?? []
+            var failure = Failure(outcome == .pending ? .pending : .notHeld, localText, about: lock)
+            failure.commands = nextSteps(on: article).lines
             throw failure
         }
         if !json { try Output.lines(lines, orElse: remedy) }
@@ -27,7 +24,7 @@ extension LockAnswer {
     func report(isSilent: Bool) throws {
         if let warning { Output.error("byline: warning: \(warning)") }
         if !outcome.isSuccess {
-            Output.error("byline: \(Hints.text(self))")
+            Output.error("byline: \(localText)\(nextSteps().inline)")
         } else if !isSilent {
             try Output.lines(lines, orElse: Self.remedy)
         }

@@ -25,25 +25,39 @@ struct LockTable {
 
     private func name(_ who: Holder) -> String {
         if who.isSelf { return "you" }
-        return isVerbose
-            ? "\(who.editor) on \(who.device)"
-            : people.name(member: who.member, editor: who.editor, device: who.device)
+        return who.editor + (isVerbose || people.isNamesake(who.member) ? " on \(who.device)" : "")
     }
 
     private func holder(_ who: Holder) -> Cell {
-        .name(name(who) + (who.kind == .agent ? " (\(who.agent ?? "agent"))" : ""))
+        let remark = who.kind == .agent ? " (\(who.agent ?? "agent"))" : ""
+        if who.isSelf { return .name("you" + remark) }
+        let device = isVerbose || people.isNamesake(who.member) ? who.device : nil
+        return .name(who.editor, on: device, among: people.names, remark: remark)
+    }
+
+    /// What the lock's state means for the reader. While the user is offline, a line above the
+    /// table says so for all rows.
+    private func condition(of lock: Lock) -> String? {
+        let offline = people.isOffline(lock.holder.member) ? "offline" : nil
+        switch lock.state {
+        case .held: return offline
+        case .orphaned where !isVerbose:
+            // Whoever is first in line gets it.
+            let isOpen = !lock.keepsOthersOut && lock.line.first?.who.isSelf != false
+            return isOpen ? "offline, may be claimed" : "offline"
+        case .unverified where !isVerbose: return people.isCutOff ? nil : "not confirmed"
+        default: return lock.state.rawValue
+        }
     }
 
     /// The warnings, which are never cut, and then the details.
     private func status(of lock: Lock) -> Cell {
-        let absence = people.absence(of: lock.holder.member)
-        // The holder of an orphan is always offline.
-        let warnings = lock.warnings + [lock.state == .orphaned ? nil : absence].compactMap(\.self)
+        let warnings = lock.warnings + [condition(of: lock)].compactMap(\.self)
         let words = Wording(terminalAbout: "", now: people.now)
         let idle = lock.activity == .idle ? words.idle(since: lock.lastActive) : nil
         let save = isVerbose && lock.changes?.state == .saved ? lock.changes?.since : nil
         let details = [
-            absence != nil ? nil : lock.away != nil ? "away" : idle,
+            people.isAbsent(lock.holder.member) ? nil : lock.away != nil ? "away" : idle,
             lock.line.isEmpty ? nil : "\(lock.line.count) waiting",
             save.map { "saved \(Clock.ago($0, now: people.now))" },
         ].compactMap(\.self)

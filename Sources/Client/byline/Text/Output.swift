@@ -31,10 +31,11 @@ enum Output {
             lines.map { wrapping($0.withoutControls, at: columns) + "\n" }.joined(), orElse: remedy)
     }
 
-    /// Wraps a sentence at its words. A line that is set off by a wide gap is a command or a code
-    /// to copy, and stays whole.
+    /// Wraps a sentence at its words. A line with a wide gap has a command or a code to copy, and
+    /// stays whole.
     static func wrapping(_ line: String, at columns: Int?) -> String {
-        guard let columns, line.cells > columns, !line.contains("   ") else { return line }
+        let hasGap = line.contains("   ") || line.hasPrefix("  ") && line.contains(":  ")
+        guard let columns, line.cells > columns, !hasGap else { return line }
         let indent = line.prefix { $0 == " " }
         return line.wrapped(toCells: columns - indent.count).map { indent + $0 }.joined(
             separator: "\n")

@@ -14,6 +14,8 @@ struct PeopleTable {
     let members: [Presence]
     /// Whether this machine is cut off, and so cannot tell who is offline.
     let isCutOff: Bool
+    /// The names of all editors and machines, which must still differ when they are shortened.
+    let names: ShortPaths
     private let words: Wording
     private let byID: [String: Presence]
     /// The members whose editor's name is also that of another machine.
@@ -22,6 +24,7 @@ struct PeopleTable {
     init(_ members: [Presence], isCutOff: Bool, now: Timestamp = Clock.now()) {
         self.members = members
         self.isCutOff = isCutOff
+        names = ShortPaths(members.flatMap { [$0.editor, $0.device] })
         words = Wording(terminalAbout: "", now: now)
         byID = Dictionary(members.map { ($0.member, $0) }) { first, _ in first }
         let groups = Dictionary(grouping: members) { $0.editor.lowercased() }.values
@@ -60,16 +63,13 @@ struct PeopleTable {
         member.isSelf || member.state == .here || member.state == .quiet && !isCutOff
     }
 
-    /// Returns "offline" or "unreachable"; nil for a member who is connected or unknown.
-    func absence(of member: String) -> String? {
-        guard let machine = byID[member], !isConnected(machine) else { return nil }
-        return isCutOff ? "unreachable" : "offline"
-    }
+    func isAbsent(_ member: String) -> Bool { byID[member].map(isConnected) == false }
 
-    /// A machine is named only if the editor's name alone would be ambiguous.
-    func name(member: String, editor: String, device: String) -> String {
-        namesakes.contains(member) ? "\(editor) on \(device)" : editor
-    }
+    /// While this machine is offline, a colleague whom it does not hear may be working.
+    func isOffline(_ member: String) -> Bool { !isCutOff && isAbsent(member) }
+
+    /// Returns whether the editor's name alone would be ambiguous, so that the machine is named.
+    func isNamesake(_ member: String) -> Bool { namesakes.contains(member) }
 
     // MARK: Rows
 
@@ -88,8 +88,10 @@ struct PeopleTable {
             let main = person.main
             let heard = main.isSelf ? "now" : main.lastHeard.map { Clock.ago($0, now: now) }
             return [
-                .name(main.editor, remark: Phrases.remark(isSelf: main.isSelf, main.kind), .strong),
-                .name(main.device), Cell(String(main.member.prefix(12)), .faint),
+                .name(
+                    main.editor, among: names,
+                    remark: Phrases.remark(isSelf: main.isSelf, main.kind), .strong),
+                .name(main.device, among: names), Cell(String(main.member.prefix(12)), .faint),
                 state(of: person), Cell(heard ?? "never", .faint),
                 .articles(articles(of: person), among: paths),
             ]
@@ -99,18 +101,22 @@ struct PeopleTable {
     /// The name and the state.
     func summary(of person: Person) -> [Cell] {
         let main = person.main
-        let name = name(member: main.member, editor: main.editor, device: main.device)
+        let device = isNamesake(main.member) ? main.device : nil
         let remark = Phrases.remark(isSelf: person.isYou, main.kind)
-        return [.name(name, remark: remark, .strong), state(of: person)]
+        return [
+            .name(main.editor, on: device, among: names, remark: remark, .strong),
+            state(of: person),
+        ]
     }
 
     private func state(of person: Person) -> Cell {
         let main = person.main
-        if let absence = absence(of: main.member) {
-            let seen = isCutOff ? nil : main.lastHeard.map { "last seen \($0.minute(now: now))" }
-            let away = main.away ?? person.machines.lazy.compactMap(\.away).first
-            return Cell.detail(seen ?? "", after: absence, isCutOff ? .warning : .faint)
-                .quoting(away?.note)
+        if isAbsent(main.member) {
+            let seen = main.lastHeard.map { "last seen \($0.minute(now: now))" }
+            let cell =
+                isCutOff
+                ? Cell(seen ?? "unknown", .faint) : .detail(seen ?? "", after: "offline", .faint)
+            return cell.quoting(main.away?.note)
         }
         if let away = main.away { return Cell("away").quoting(away.note) }
         return switch main.activity {

@@ -38,6 +38,17 @@ enum Phrases {
         desk.map { " of the desk \($0)" } ?? ""
     }
 
+    /// Returns a sentence for each time that the holder has named in an answer to or by the user.
+    static func promises(about lock: Lock, in words: Wording) -> [String] {
+        lock.line.compactMap { waiter in
+            guard let time = waiter.expectedAt?.minute(now: Clock.now()) else { return nil }
+            return lock.holder.isSelf
+                ? "You told \(words.name(waiter.who)) that you would finish \(lock.article) by "
+                    + "\(time)."
+                : "\(words.name(lock.holder)) expects to finish \(lock.article) by \(time)."
+        }
+    }
+
     /// Returns text such as "budget-2025 is held by Grace on host-2 since 14:03 (3 min ago)".
     static func heldBy(_ lock: Lock, now: Timestamp) -> String {
         let note = lock.note.map { ", with the note \"\($0)\"" } ?? ""

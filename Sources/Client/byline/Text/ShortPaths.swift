@@ -1,6 +1,6 @@
 internal import BylineClient
 
-/// Shortens ids and paths so that they can still be told apart. Most tables fit without that, so
+/// Shortens ids and names so that they can still be told apart. Most tables fit without that, so
 /// nothing is computed before it is needed.
 final class ShortPaths {
     /// The names that a site gives the text of every story, whose directory then has its title.
@@ -43,6 +43,12 @@ final class ShortPaths {
         guard short.cells > limit, surplus > 0 else { return short.cutInMiddle(toCells: limit) }
         let start = min(surplus + 1, short.count - limit + 1)
         return ("…" + short.dropFirst(max(1, start))).cutInMiddle(toCells: limit)
+    }
+
+    /// Returns a name without its end, unless it needs that end to differ from another.
+    func cutAtEnd(_ name: String, toCells limit: Int) -> String {
+        shared[name] ?? 0 < limit - 1
+            ? name.withoutControls.cut(toCells: limit) : cut(name, toCells: limit)
     }
 
     /// Returns a path such as "sport/lead.md".

@@ -52,13 +52,14 @@ struct StatusRows {
     private var peers: String {
         if status.caveat?.isRemoval == true { return "none: this machine is no longer a member" }
         if status.cutOffReason == .listening { return "listening for colleagues" }
-        if status.cutOff && status.peers == 0 { return "cut off: no colleague is reachable" }
+        if status.cutOff && status.peers == 0 { return "unknown, because you are offline" }
         if status.connectivity == .alone && status.peers == 0, let contact = status.lastContact {
-            return "alone in the office; last contact \(Clock.ago(contact, now: Clock.now()))"
+            return
+                "none: you are alone in the office. The last contact was \(Clock.ago(contact, now: Clock.now()))"
         }
         let others = status.members - 1
         guard others > 0 else { return "none: you are the only member" }
-        return (status.cutOff ? "cut off: " : "")
+        return (status.cutOff ? "you count as offline, although " : "")
             + "\(status.peers) of \(others) other \(others == 1 ? "machine" : "machines") "
             + "\(status.peers == 1 || others == 1 ? "is" : "are") online"
     }

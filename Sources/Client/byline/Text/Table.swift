@@ -13,16 +13,52 @@ enum Table {
     static func lines(
         _ header: [String]?, _ rows: [[Cell]], within limit: Int? = nil
     ) -> [String] {
-        var columns = (rows.first ?? []).indices.map { index in
-            Column(title: header?[index] ?? "", cells: rows.map { $0[index] })
+        func columns(of rows: [[Cell]]) -> [Column] {
+            (rows.first ?? []).indices.map { index in
+                Column(title: header?[index] ?? "", cells: rows.map { $0[index] })
+            }
         }
-        if let limit { fit(&columns, within: limit) }
-        let shown = columns.filter { $0.width > 0 || limit == nil }
-        let cells = shown.map(\.fitted)
-        let widths = zip(shown, cells).map { max($0.title.cells, $1.map(\.width).max() ?? 0) }
-        let titles = header == nil ? [] : [line(shown.map { Cell($0.title, .faint) }, widths)]
+        var all = columns(of: rows)
+        if let limit, width(of: all) > limit {
+            all = columns(of: rows.map(withoutFinalNote))
+            fit(&all, within: limit)
+        }
+        let shown = all.indices.filter { all[$0].width > 0 || limit == nil }
+        let cells = shown.map { all[$0].fitted }
+        let widths = zip(shown, cells).map { max(all[$0].title.cells, $1.map(\.width).max() ?? 0) }
+        let titles = header == nil ? [] : [line(shown.map { Cell(all[$0].title, .faint) }, widths)]
         return titles
-            + rows.indices.flatMap { row in lines(cells.map { $0[row] }, widths, within: limit) }
+            + rows.indices.flatMap { row in
+                var fitted = cells.map { $0[row] }
+                if let limit {
+                    restoreNote(of: shown.map { rows[row][$0] }, in: &fitted, widths, within: limit)
+                }
+                return lines(fitted, widths, within: limit)
+            }
+    }
+
+    /// A note at the end of its row needs no room in its column, because it can run on.
+    private static func withoutFinalNote(_ row: [Cell]) -> [Cell] {
+        guard let last = row.lastIndex(where: { $0.width > 0 }), let bare = row[last].withoutNote
+        else { return row }
+        return row[..<last] + [bare()] + row[(last + 1)...]
+    }
+
+    /// Gives a note that did not fit into its column the room that its own row leaves empty.
+    private static func restoreNote(
+        of whole: [Cell], in fitted: inout [Cell], _ widths: [Int], within limit: Int
+    ) {
+        guard let index = whole.firstIndex(where: { $0.withoutNote != nil }),
+            let bare = whole[index].withoutNote?(), fitted[index].width <= bare.width
+        else { return }
+        let before = widths[..<index].reduce(0) { $0 + $1 + gap }
+        let after = fitted[(index + 1)...].reduce(0) { $1.width > 0 ? $0 + $1.width + gap : $0 }
+        let cell = whole[index].fitted(to: limit - before - after, upTo: .notes)
+        if cell.width > bare.width { fitted[index] = cell }
+    }
+
+    private static func width(of columns: [Column]) -> Int {
+        columns.reduce(-gap) { $1.width > 0 ? $0 + $1.width + gap : $0 }
     }
 
     private struct Column {
@@ -47,16 +83,15 @@ enum Table {
             room(for: cells.map { $0.fitted(to: 0, upTo: step) })
         }
 
-        private func room(for cells: [Cell]) -> Int {
+        func room(for cells: [Cell]) -> Int {
             let widest = cells.map(\.width).max() ?? 0
             return widest == 0 ? 0 : max(widest, title.cells)
         }
     }
 
     private static func fit(_ columns: inout [Column], within limit: Int) {
-        var isTooWide: Bool {
-            columns.reduce(-gap) { $1.width > 0 ? $0 + $1.width + gap : $0 } > limit
-        }
+        var isTooWide: Bool { width(of: columns) > limit }
+        let whole = columns.map(\.width)
         for step in Cell.Step.allCases where isTooWide {
             let floors = columns.map { $0.width == 0 ? 0 : $0.narrowest(after: step) }
             while isTooWide {
@@ -67,6 +102,14 @@ enum Table {
                 columns[next].width = step.omits && floors[next] == 0 ? 0 : columns[next].width - 1
                 columns[next].step = step
             }
+        }
+        // What was omitted may have left room for what was shortened before.
+        for index in columns.indices where columns[index].width > 0 {
+            columns[index].width = columns[index].room(for: columns[index].fitted)
+        }
+        for index in columns.indices where columns[index].width > 0 && !isTooWide {
+            columns[index].width = min(
+                whole[index], columns[index].width + limit - width(of: columns))
         }
         // One row that must overflow is no reason for the others to do so.
         if let last = columns.lastIndex(where: { $0.width > 0 }) {
@@ -90,7 +133,7 @@ enum Table {
         // A line needs no trailing spaces.
         guard let last = cells.lastIndex(where: { $0.width > 0 }) else { return "" }
         return zip(cells[..<last], widths).map { cell, width in
-            cell.rendered + String(repeating: " ", count: width - cell.width + gap)
+            cell.rendered + String(repeating: " ", count: max(0, width - cell.width) + gap)
         }.joined() + cells[last].rendered
     }
 }

@@ -26,7 +26,7 @@ enum UsageHints {
         guard count > 1, !words.contains(where: { $0.contains(where: "-_./".contains) }) else {
             return nil
         }
-        return "these are \(count) separate articles; for one article, run `byline claim "
+        return "these are \(count) separate articles. For one article, run `byline claim "
             + "\(quoted(words.joined(separator: " ")))`"
     }
 
@@ -34,7 +34,7 @@ enum UsageHints {
     static func remark(aboutAwayNote note: String) -> String? {
         let words = ["off", "clear", "back", "no", "none", "false", "end", "stop"]
         guard words.contains(note.lowercased()) else { return nil }
-        return "your note is now \"\(note)\"; to remove it, run `byline away --clear`"
+        return "your note is now \"\(note)\". To remove it, run `byline away --clear`"
     }
 
     /// Returns whether a word is the name of a member, in any case.

@@ -17,7 +17,7 @@ struct CaveatChanges {
         reported = caveat
         let end =
             daemon.connectivity == .alone
-            ? "you are alone in the office" : "this machine is in touch with your colleagues"
+            ? "you are alone in the office" : "you are connected to your colleagues again"
         return [Event(.refreshed, caveat?.text ?? end) { $0.daemon = daemon }]
     }
 }

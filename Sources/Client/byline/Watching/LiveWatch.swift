@@ -53,11 +53,13 @@ struct LiveWatch {
 
     private func follow() async throws {
         var memory = WatchMemory()
+        var lines = EventLines()
         try await StreamFollower.follow {
             try await client.events(EventFilter(desk: desk))
         } each: { event -> Void? in
-            for event in memory.news(event) where event.name != .snapshot {
-                log.add(Hints.text(event), isPersonal: event.isPersonal)
+            for event in memory.news(event) {
+                guard let line = lines.line(for: event), event.name != .snapshot else { continue }
+                log.add(line, isPersonal: event.isPersonal)
             }
             changes.continuation.yield()
             return nil

@@ -20,7 +20,8 @@ struct NewsroomView {
         let everyone = people.people
         let knowsPresence = hasDaemon && caveat?.isRemoval != true
         let online = everyone.count { people.isConnected($0.main) }
-        let title = knowsPresence ? "\(name): \(online) of \(everyone.count) online" : name
+        let title =
+            knowsPresence && !isCutOff ? "\(name): \(online) of \(everyone.count) online" : name
         var lines = [Cell(title, .strong).cut(toCells: size.columns).rendered]
         lines += warningLines(columns: size.columns) + [""]
         lines += noticeLines(within: size)
@@ -41,7 +42,7 @@ struct NewsroomView {
     }
 
     private func warningLines(columns: Int) -> [String] {
-        let lostDaemon = "your daemon does not answer; locks are shown as last known"
+        let lostDaemon = "your daemon does not answer, so these locks may be out of date"
         guard let text = hasDaemon ? caveat?.text : lostDaemon else { return [] }
         return text.asSentence.withoutControls.broken(atCells: columns).map {
             Cell($0, .warning).cut(toCells: columns).rendered
@@ -57,7 +58,9 @@ struct NewsroomView {
         let more = notices.count - shown.count
         let action = Keyboard.isPresent ? "Press Enter" : "Run `byline notices`"
         let hint = "\(action) to mark as seen" + (more > 0 ? " (\(more) more)." : ".")
-        let texts = shown.flatMap { Hints.text($0).asSentence.broken(atCells: size.columns) }
+        let texts = shown.flatMap(\.lines).flatMap {
+            $0.cells > size.columns ? $0.broken(atCells: size.columns) : [$0]
+        }
         let cells = texts.map { Cell($0, .warning) } + [Cell(hint, .faint)]
         return cells.map { $0.cut(toCells: size.columns).rendered } + [""]
     }

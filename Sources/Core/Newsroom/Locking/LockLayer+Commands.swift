@@ -21,7 +21,7 @@ extension LockLayer {
         if let article = command.requirements.article, let details = command.claimDetails {
             mutableClaims.renewOwnClaim(of: article, sessionTable.attributed(details), &out)
         }
-        return ownAway == nil ? [] : articlesRequestedByUser(in: command)
+        return away(of: member) == nil ? [] : articlesRequestedByUser(in: command)
     }
 
     package mutating func endAway(ifHoldingOrAwaiting articles: [ArticleID], _ out: inout Outbox) {

@@ -15,7 +15,9 @@ public struct LockLayer: Hashable, Sendable {
     public internal(set) var sessionTable: SessionTable
     /// Unsaved changes in this member's articles, and the locks that are about to move.
     var handovers = Handovers()
-    /// This editor's away note.
+    /// The times that holders have named in their answers, on this machine or to it.
+    var promises: Set<Promise> = []
+    /// This machine's last change of its editor's away note.
     var ownAway: Away?
     /// The names of this machine's folders. They are not stored: the watcher reports them again.
     var ownFolders: [Text] = []

@@ -47,6 +47,7 @@ extension NewsroomState {
         // updated after it, because this node needs a majority of those voters to be connected.
         updateConnectivity(&out)
         locking.followFolders(&out)
+        locking.dropReplacedAway(&out)
         locking.processHandovers(&out)
         if let due = locking.dueTakeovers() {
             for (request, command) in due { begin(command, request, &out) }

@@ -13,7 +13,7 @@ extension Code {
             language.t("You are alone in your newsroom, and another one is on this network.")
         case .longSilent: language.t("This machine has not heard {names} for weeks.", who)
         case .oneAdmin:
-            language.t("You are the only admin. While you are away, nobody can add a colleague.")
+            language.t("You are the only admin. In your absence, nobody can add a colleague.")
         case .addressConflict:
             language.t("Another device may have the network address of {names}.", who)
         case .portTaken: language.t("Another program on this machine is in Byline's way.")

@@ -37,7 +37,7 @@ extension Diagnosis {
         }
         if reason == "hubSilent" {
             let fix =
-                "Check the VPN or the tunnel, and that the hub runs. If it is gone for good, "
+                "Check the VPN or the tunnel, and that the hub runs. If it no longer exists, "
                 + "remove its address with `byline peers remove`. If you are in the hub's own "
                 + "office, replace that address with the hub's LAN address."
             return [Finding(.cutOff, cause: cause, fix: fix)]

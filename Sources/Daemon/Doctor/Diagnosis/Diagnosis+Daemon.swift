@@ -64,10 +64,11 @@ extension Diagnosis {
     private func homeInUse(on machine: String) -> Finding {
         var finding = Finding(
             .noDaemon,
-            cause: "\(seen.home.state) is in use on \(machine), and a home serves one machine at a "
+            cause:
+                "\(seen.home.state) is in use on \(machine), and a data directory serves one machine at a "
                 + "time. Here you neither see your colleagues' locks nor hold any.",
             fix:
-                "Log out on \(machine), and then start the daemon here. Keep the home where it is, "
+                "Log out on \(machine), and then start the daemon here. Keep the directory where it is, "
                 + "because it has your only key:",
             commands: [seen.home.startCommand])
         finding.editorText = Wording.editor.homeInUse(on: machine)

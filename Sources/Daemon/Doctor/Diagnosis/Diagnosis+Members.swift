@@ -18,16 +18,16 @@ extension Diagnosis {
     var copiedKeys: [Finding] {
         // A file server that does not pass locks on makes one home look like two.
         let ifShared = (seen.view == nil ? seen.lastMachine : nil).map {
-            "If this machine shares the home with \($0) over the network, there is no copy: keep "
-                + "the home, and log out there. "
+            "If this machine shares its data directory with \($0) over the network, there is no copy: keep "
+                + "the directory, and log out there. "
         }
         func finding(_ machines: [String], _ cause: String) -> Finding {
             Finding(
                 .copiedKey, about: machines,
-                cause: cause + ", because a home directory or a disk was copied. Neither may "
+                cause: cause + ", because a data directory or a disk was copied. Neither may "
                     + "claim or save while both run.",
                 fix: (ifShared ?? "")
-                    + "On the copy, stop the daemon, move its home aside, and run `byline join` "
+                    + "On the copy, stop the daemon, move its data directory aside, and run `byline join` "
                     + "with a new code from `byline invite`. If nobody knows of a copy, an admin "
                     + "revokes the key with `byline rekey`.")
         }
@@ -79,7 +79,7 @@ extension Diagnosis {
         else { return [] }
         let finding = Finding(
             .oneAdmin, .note,
-            cause: "You are the only admin. While you are away, nobody can add a colleague or "
+            cause: "You are the only admin. In your absence, nobody can add a colleague or "
                 + "remove an editor's machine without the recovery code.",
             fix: "Keep the recovery code safe, because no junior admin can remove your machine. "
                 + "Appoint a second admin:", commands: ["byline promote NAME\(seen.home.option)"])

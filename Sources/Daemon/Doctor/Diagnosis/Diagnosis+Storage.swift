@@ -15,7 +15,7 @@ extension Diagnosis {
         let home = seen.home.state
         guard seen.disk == .readOnly else {
             return Finding(
-                .diskReadOnly, cause: "You may not write to the daemon's home, \(home).",
+                .diskReadOnly, cause: "You may not write to the data directory, \(home).",
                 fix: "Make it writable again:", commands: ["chmod u+w \(home.quotedForShell)"])
         }
         return Finding(
@@ -36,7 +36,7 @@ extension Diagnosis {
                 + "has space. Your disk quota is used up, or the disk is failing."
         return [
             Finding(
-                .diskFull, cause: cause + " New claims stay unverified, and saves are refused.",
+                .diskFull, cause: cause + " New claims are not confirmed, and saves are refused.",
                 fix: "Free some space; a running daemon then recovers by itself. Do not delete "
                     + "files in that directory. To see what is in use:",
                 commands: ["df -h \(seen.home.state.quotedForShell)"] + (isFull ? [] : ["quota -s"])

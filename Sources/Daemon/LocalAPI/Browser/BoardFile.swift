@@ -44,7 +44,8 @@ struct BoardFile: Sendable {
     /// moved aside, because the path may then belong to another daemon.
     func write(_ content: Content) throws {
         guard home.isInPlace else {
-            throw Obstacle("\(path) cannot be written: the home has moved; restart the daemon")
+            throw Obstacle(
+                "\(path) cannot be written: the data directory has moved; restart the daemon")
         }
         try path.replace(with: JSONEncoder().encode(content))
     }

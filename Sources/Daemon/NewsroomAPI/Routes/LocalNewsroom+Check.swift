@@ -68,35 +68,35 @@ extension LocalNewsroom {
         case .current(let view):
             // Scripts read the token from the last word.
             return answer(.current, view) {
-                (views.aloneNote.map { $0 + "; " } ?? "") + holding($0)
+                Wording.terminal.join([views.aloneNote, views.holding($0), token(of: $0)])
             }
         case .staleCopy(let view, let last):
             return answer(.staleCopy, view) {
                 views.warning(aboutCopy: revision, of: view.claim.article)
                     ?? "\(views.holder(last.member)) saved revision \(last.name) of \($0.article), "
-                    + "but your revision is empty; give the one that your text is based on"
+                    + "but your revision is empty. Give the one that your text is based on"
             }
-        case .stale(let view): return answer(.stale, view) { stale(shown, $0) }
+        case .stale(let view): return answer(.stale, view) { stale(shown, $0, views) }
         case .otherClaim(let view):
             return answer(.stale, view) {
                 """
                 your claim does not hold the article: it is held by \($0.holder), whose claim also \
-                has token \($0.token); keep a separate copy of your text, and ask them before \
+                has token \($0.token). Keep a separate copy of your text, and ask them before \
                 you save it
                 """
             }
         case .orphaned(let view):
             return answer(.orphaned, view) {
-                "\($0.holder) is gone; claim \($0.article), or take it over, before you save it"
+                "\(views.short($0.holder)) is offline. Claim \($0.article), or take it over, before you save it"
             }
         case .free:
             return CheckAnswer(
-                .free, "nobody holds the article; claim it before you save it", lock: nil)
+                .free, "nobody holds the article. Claim it before you save it", lock: nil)
         case .pending(let view):
             let lock = views.lock(view)
             return CheckAnswer(
                 .pending,
-                "the claim is waiting for \(Warnings.acks(lock.missing)); save once it is held",
+                "the claim is waiting for \(Warnings.acks(lock.missing)). Save when you hold the article",
                 lock: lock)
         case .unverified(let view, let uncertainty):
             return CheckAnswer(
@@ -105,22 +105,25 @@ extension LocalNewsroom {
         }
     }
 
-    private func holding(_ lock: Lock) -> String {
-        let verb = lock.holder.isSelf ? "hold" : "holds"
-        return "\(lock.holder) \(verb) \(lock.article) under token \(lock.token)"
-    }
+    private func token(of lock: Lock) -> String { "the lock's token is \(lock.token)" }
 
-    private func stale(_ shown: LamportStamp?, _ lock: Lock) -> String {
-        let shown = shown.map { "token \($0.value) is stale: " } ?? ""
+    private func stale(_ shown: LamportStamp?, _ lock: Lock, _ views: Views) -> String {
+        let shown = shown.map { "token \($0.value) is out of date" }
         let advice =
             lock.holder.isSelf
-            ? "the article may have changed since; keep a copy of your text, and reload the article"
-            : "keep a separate copy of your text, and ask them before you save it"
-        return "\(shown)\(holding(lock)); \(advice)"
+            ? "the article may have changed since. Keep a copy of your text, and reload the article"
+            : "keep your text in a separate file, and ask the holder before you save the article"
+        let current = shown == nil ? nil : token(of: lock);
+        return Wording.terminal.join([shown, views.holding(lock), current, advice])
     }
 }
 
 extension Views {
+    fileprivate func holding(_ lock: Lock) -> String {
+        let verb = lock.holder.isSelf && lock.holder.agent == nil ? "hold" : "holds"
+        return "\(short(lock.holder)) \(verb) \(lock.article)"
+    }
+
     /// Corrects a verdict for a text that is based on no revision, and so lacks any recorded save.
     fileprivate func fromNoRevision(_ verdict: Verdict) -> Verdict {
         guard case .current(let view) = verdict,

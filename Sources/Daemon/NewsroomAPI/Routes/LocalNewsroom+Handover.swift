@@ -138,11 +138,11 @@ extension Views {
             return BatchAnswer(.refused, text, answers: try answers(items))
         case .batch(let items):
             let answers = try answers(items)
-            let delay = isWithheld ? "; \(Wording.terminal.withheld)" : ""
+            let delay = isWithheld ? ". \(Wording.terminal.withheld.asSentence.dropLast())" : ""
             guard !answers.contains(where: { $0.outcome == .pending }) else {
                 return BatchAnswer(
                     .pending,
-                    "you claimed \(names(items)), but acknowledgements are still missing\(delay)",
+                    "you claimed \(names(items)), but other machines must still confirm that\(delay)",
                     answers: answers)
             }
             let text = "you \(isClaim ? "hold" : "released") \(names(items))\(delay)"

@@ -45,7 +45,7 @@ extension PrometheusText {
         add(
             "connectivity", .gauge, "1 for the state that this machine is in.", by: "state",
             Dictionary(states.map { ($0.rawValue, $0 == current ? 1 : 0) }) { $1 })
-        add("cut_off", .gauge, "1 while this machine is cut off.", current == .cutOff ? 1 : 0)
+        add("cut_off", .gauge, "1 while this machine is offline.", current == .cutOff ? 1 : 0)
         add("links", .gauge, "Open TCP links to other daemons.", state.peers.linkTable.links.count)
     }
 

@@ -89,15 +89,7 @@ extension Views {
 
     /// Returns the lowest id among the machines that are linked with a member, directly or not.
     func person(of member: MemberID) -> MemberID {
-        var found: Set<MemberID> = []
-        var open = [member]
-        while let next = open.popLast() {
-            guard found.insert(next).inserted else { continue }
-            open += state.locking.claims.linkedDevices(by: next).filter {
-                state.locking.claims.isSameEditor(next, $0)
-            }
-        }
-        return found.min() ?? member
+        state.locking.claims.machines(ofEditorAt: member).min() ?? member
     }
 
     /// Returns the machine at which an editor most likely sits; nil if these are several people's.

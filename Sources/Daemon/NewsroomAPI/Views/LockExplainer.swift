@@ -33,10 +33,11 @@ struct LockExplainer {
         }
         let line = views.line(of: article)
         if !line.isEmpty {
-            sentences.append("in line: " + line.map { words.name($0.who) }.joined(separator: ", "))
+            sentences.append(
+                "waiting for it: " + line.map { words.name($0.who) }.joined(separator: ", "))
         }
         sentences += line.compactMap { waiter in
-            waiter.message.map { "\(words.name(waiter.who)) asked for it, \"\($0)\"" }
+            waiter.message.map { "\(words.name(waiter.who)) asked for it, saying \"\($0)\"" }
         }
         return sentences + views.similarLocks(to: article) + [permission.text]
     }
@@ -83,14 +84,19 @@ struct LockExplainer {
         if let handover = isVerbose ? lock.handover : lock.notableHandover {
             sentences.append(words.text(of: handover))
         }
-        if lock.isUnsaved {
+        let absence = views.absence(ofHolderOf: article)
+        if lock.isUnsaved, isVerbose || absence == nil {
             sentences.append(
                 isVerbose ? words.unsavedChanges(in: lock) : words.unsavedState(of: lock))
         }
         if let changes = lock.changes, changes.state == .saved {
-            sentences.append("the holder saved it \(words.ago(changes.since))")
+            sentences.append("\(words.name(lock.holder)) saved it \(words.ago(changes.since))")
         }
-        return sentences + [views.absence(ofHolder: claim, in: words)].compactMap(\.self)
+        let rest = [
+            absence.map { words.text(of: $0, from: lock) },
+            views.doubtWhileAlone(about: claim, in: words),
+        ]
+        return sentences + rest.compactMap(\.self)
     }
 
     private var vacancy: [String] {
@@ -106,8 +112,14 @@ struct LockExplainer {
     }
 
     private func reasons(for decision: Decision, _ claim: Claim) -> [String] {
+        let winner = words.name(views.holder(of: claim))
+        let others = decision.losers.filter { $0.loss?.reason != .continued }.map(\.member)
+        let losers = others.map(name).joined(separator: " and ")
+        let were = others.count > 1 || others == [state.member] ? "were" : "was"
+        let taken = decision.losers.first { claim.tookOver(from: $0) && $0.member != claim.member }
         let takeover =
-            "it was taken \(claim.takesBack ? "back" : "over")" + views.saying(claim.reason)
+            "\(winner) took it \(claim.takesBack ? "back" : "over")"
+            + (taken.map { " from \(name($0.member))" } ?? "") + views.saying(claim.reason)
         let claimants = [decision.winner] + decision.losers.map(\.firstID)
         let stamps = claimants.map { "\($0.lamport.value) for \(name($0.member))" }
             .joined(separator: ", ")
@@ -117,10 +129,10 @@ struct LockExplainer {
         case .unopposed: return isVerbose ? ["there was no competing claim"] : []
         case .takeover: return [takeover]
         case .highestTerm:
-            let term = isVerbose ? ", so this claim has the highest term" : ""
-            return ["it was claimed while the other holder was out of reach" + term]
+            return (others.isEmpty ? [] : ["\(winner) claimed it while \(losers) \(were) offline"])
+                + (isVerbose ? ["this claim has the highest term"] : [])
         case .heldFirst:
-            return ["the holder had the article first, and the other claim was made out of reach"]
+            return ["\(winner) already held it when \(losers) claimed it while offline"]
         case .outlasted: return ["the other claim had been released when the machines met"]
         case .established:
             return [tie, "the claim that a majority had already confirmed wins"] + details
@@ -146,12 +158,14 @@ struct LockExplainer {
     private func loss(of loser: Claim, to winner: Claim) -> String? {
         let how: String
         switch loser.loss?.reason {
-        case .tie where !isVerbose: return nil
-        case .tie: how = "lost that tie"
+        case .tie where isVerbose: how = "lost that tie"
         case .outvoted: how = "did not get a majority"
-        case .continued: how = "moved to another device"
-        case .takenOver where winner.isTakeover: how = "was taken over"
+        case .continued: how = "moved to another machine"
+        case nil where loser.isHeld && !isVerbose:
+            return "\(name(loser.member)) may not know of that yet"
         case nil where loser.isHeld: how = "is replaced, but that machine has not confirmed it yet"
+        case _ where !isVerbose: return nil
+        case .takenOver where winner.isTakeover: how = "was taken over"
         default: how = "was replaced"
         }
         let token = isVerbose ? " (token \(loser.id.lamport.value))" : ""
@@ -167,16 +181,16 @@ struct LockExplainer {
         case .current, .staleCopy:
             (
                 .current,
-                "you can save it, because you hold it and "
-                    + (views.aloneNote
-                        ?? (state.peers.connectivity == .alone
-                            ? "have no colleagues" : "are connected to your colleagues"))
+                words.join(["you can save it", views.aloneNote])
             )
         case .stale, .otherClaim, .orphaned: (.stale, no + ", because you do not hold it")
         case .free: (.free, no + " until you claim it")
-        case .pending: (.pending, no + " until a majority has acknowledged your claim")
+        case .pending: (.pending, no + " until a majority has confirmed your claim")
         case .unverified(let view, let uncertainty):
-            (.unverified, no + ": " + views.explanation(of: uncertainty, about: view?.claim))
+            (
+                .unverified,
+                words.join([no, views.explanation(of: uncertainty, about: view?.claim, as: "it")])
+            )
         }
     }
 }

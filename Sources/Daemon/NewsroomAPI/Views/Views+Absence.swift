@@ -4,13 +4,10 @@ internal import Replication
 
 /// What becomes of a lock whose holder is gone.
 extension Views {
-    /// Says that the holder is gone and who gets the article when, or that her lock is only last
-    /// known. Returns nil if she is present, or if this machine is cut off and cannot tell.
-    func absence(ofHolder lock: Claim, in words: Wording) -> String? {
-        if state.locking.claims.unverifiedReason(about: lock) == .lastKnown {
-            return words.t("This machine is alone, so that is only what it last knew.")
-        }
-        return absence(ofHolderOf: lock.article).map { words.text(of: $0, from: self.lock(lock)) }
+    /// Returns nil unless a colleague's lock is only last known, because this machine is alone.
+    func doubtWhileAlone(about lock: Claim, in words: Wording) -> String? {
+        state.locking.claims.unverifiedReason(about: lock) == .lastKnown
+            ? words.t("You are alone in the office, so that may have changed.") : nil
     }
 
     /// Returns the alert for an editor who has opened a colleague's file; nil if no colleague

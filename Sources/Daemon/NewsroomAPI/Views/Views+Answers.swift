@@ -37,7 +37,7 @@ extension Views {
         }
         var advice: [String] = []
         if case let warnings = allWarnings(in: terminal), !warnings.isEmpty {
-            answer.warning = warnings.joined(separator: "; also, ").withoutControls
+            answer.warning = terminal.join(warnings).withoutControls
             advice = allWarnings(in: editor)
         }
         if let id, isClaimed {
@@ -64,7 +64,7 @@ extension Views {
         switch reply {
         case .held(let claim):
             let reason = state.locking.claims.unverifiedReason(about: claim)
-            facts.doubt = reason.map { explanation(of: $0, about: claim) } ?? aloneNote
+            facts.doubt = reason.map { explanation(of: $0, about: claim, as: "it") } ?? aloneNote
             return LockAnswer(.held, "", lock: lock(claim))
         case .pending(let claim):
             let lock = ownPending(of: claim.article)
@@ -95,6 +95,9 @@ extension Views {
         case .asked(let claim): return asked(claim)
         case .heard(let heard): return answer(after: heard, &facts)
         case .answered(let claim, let asker):
+            if case .answer(_, _, .later(let delay)?, _, _) = command {
+                facts.secondsNeeded = Int(delay.milliseconds / 1_000)
+            }
             return LockAnswer(.answered, "", lock: lock(claim), next: holder(asker))
         case .free:
             facts.rival = id.flatMap { lock(of: $0)?.holder }
@@ -246,7 +249,8 @@ extension LockAnswer {
     var afterTimeout: LockAnswer {
         guard !outcome.isSuccess, !outcome.isOpen, refusal != .expired else { return self }
         var answer = LockAnswer(
-            outcome, "the wait timed out: \(text)", lock: lock, refusal: refusal, next: next)
+            outcome, Wording.terminal.join(["the time to wait is over", text]), lock: lock,
+            refusal: refusal, next: next)
         answer.holderGone = holderGone
         return answer
     }

@@ -46,7 +46,7 @@ extension Views {
     }
 
     private static let moveSteps =
-        "If they have, run `byline join --replace`; otherwise run `byline notices --dismiss-move`"
+        "If they have, run `byline join --replace`. Otherwise run `byline notices --dismiss-move`"
 
     /// Says that her locks may protect nothing; nil unless her colleagues may have moved.
     func moveNote(in words: Wording) -> String? {
@@ -72,7 +72,10 @@ extension Views {
                 """ : ""
             var warning = DaemonWarning(
                 state.peers.networkFinding == .unknownNetwork ? .unknownNetwork : .cutOff,
-                "\(cause(reason)); locks are shown as last known. " + remedy(reason) + recovery)
+                Wording.terminal.join([
+                    "you are offline, so the locks that you see may be out of date", cause(reason),
+                    remedy(reason) + recovery,
+                ]))
             warning.cause = cause(reason)
             if reason == .hubSilent { warning.member = state.peers.silentHub?.member?.description }
             return warning
@@ -81,55 +84,67 @@ extension Views {
 
     /// Returns why a lock is unverified, and what to do.
     ///
-    /// - Parameter token: The token that the caller asked to check.
+    /// - Parameters:
+    ///   - name: What the text calls the article, if an earlier sentence has named it.
+    ///   - token: The token that the caller asked to check.
     func explanation(
-        of uncertainty: UnverifiedReason, about lock: Claim?, token: LamportStamp? = nil
-    )
-        -> String
-    {
-        let article = lock.map { "\($0.article)" } ?? "the article"
+        of uncertainty: UnverifiedReason, about lock: Claim?, as name: String? = nil,
+        token: LamportStamp? = nil
+    ) -> String {
+        let article = name ?? lock.map { "\($0.article)" } ?? "the article"
         switch uncertainty {
         case .unheardClaim:
             let token = token.map { " \($0.value)" } ?? ""
-            return "this machine has not seen token\(token) yet; try again in a moment"
+            return "this machine has not seen token\(token) yet. Try again in a moment"
         case .removed: return "this machine is no longer a member of the newsroom"
         case .cloned(let holder): return Warnings.duplicate(of: holder, in: state)
         case .cutOff(let reason):
-            return "\(cause(reason)), so it cannot tell who holds \(article) now; "
-                + advice(reason)
+            let risk =
+                lock?.member == state.member
+                ? "a colleague may claim \(article) too" : "someone else may hold \(article) by now"
+            return Wording.terminal.join(offline(reason, so: risk) + [advice(reason)])
         case .lastKnown:
             return lock.map(lastKnown) ?? "this machine is alone, and cannot reach the holder"
         case .unconfirmed:
             return """
                 you are alone in the office, and a colleague may have taken \(article) after you \
-                left; check that your text is up to date, then claim the article again
+                left. Check that your text is up to date, and then claim the article again
                 """
         case .mute:
-            return "this machine cannot write to its disk, and colleagues may consider it "
-                + "gone; free some space before you save"
+            return "this machine cannot write to its disk, and colleagues may see it as "
+                + "offline. Free some space before you save"
         case .farAhead:
             return "the other members ignore this machine, because its logical clock is far "
-                + "ahead of theirs; see `byline status`"
+                + "ahead of theirs. See `byline status`"
         case .unwritten:
             return "this machine cannot write to its disk, and a restart would lose the "
-                + "claim; free some space before you save"
+                + "claim. Free some space before you save"
         }
     }
 
     /// Returns why a colleague's article cannot be claimed without `offline`.
     func offlineRefusal(of lock: Claim) -> String {
         guard let reason = state.peers.connectivity.cutOffReason else {
-            return "\(lastKnown(lock)); wait for a colleague, or take it over anyway"
+            return "\(lastKnown(lock)). Wait until a colleague is online, or take it over anyway"
         }
-        return """
-            \(cause(reason)), and \(short(holder(of: lock))) was the last known holder of \
-            \(lock.article); wait until this machine is connected, or take the article over \
-            anyway
-            """
+        let risk = "\(short(holder(of: lock))) may still hold \(lock.article)"
+        return Wording.terminal.join(
+            offline(reason, so: risk) + ["wait until you are connected, or take it over anyway"])
+    }
+
+    /// Says that the user is offline, and gives the cause unless it is the usual one.
+    private func offline(_ reason: Newsroom.CutOffReason, so risk: String) -> [String?] {
+        switch reason {
+        case .listening, .syncing, .awaitingGateway: [cause(reason), "for now, \(risk)"]
+        case .hearsNobody where state.peers.networkFinding == nil: ["you are offline, so \(risk)"]
+        default: ["you are offline, so \(risk)", cause(reason)]
+        }
     }
 
     private func lastKnown(_ lock: Claim) -> String {
-        let heard = state.peers[lock.member]?.heardWall.map { " (\(ago($0)))" }
+        let heard = state.locking.presence(of: lock.member).flatMap(lastSeen).map {
+            " (\(ago($0)))"
+        }
         return "\(short(holder(of: lock))) held \(lock.article) when last seen\(heard ?? ""), "
             + "and may still be working on it"
     }
@@ -161,7 +176,7 @@ extension Views {
             "this machine cannot reach any colleague and is waiting for the router to answer"
         case .hearsNobody:
             switch state.peers.networkFinding {
-            case nil: "this machine cannot reach any other member"
+            case nil: "this machine cannot reach any colleague"
             case .blocked: "a firewall or VPN on this machine blocks the local network"
             case .unknownNetwork:
                 "this machine cannot reach any colleague, and this network's router is unknown"
@@ -183,12 +198,12 @@ extension Views {
         case (.behind, _): "run `byline doctor` to find the cause"
         case (.colleaguesMoved, _): "ask a colleague. \(Self.moveSteps)"
         case (.hubSilent, _): "start the hub or repair the VPN, or run `byline doctor`"
-        case (.noMajority, _): "save once more colleagues' daemons are running"
+        case (.noMajority, _): "save when more of your colleagues' machines are online"
         case (_, .blocked): "allow LAN access in the VPN client, or run `byline doctor`"
         case (_, .unknownNetwork): "if \(Self.trustAdvice)"
         case (.hearsNobody, _) where state.policy == .quorum:
-            "save once it reaches a majority of the newsroom"
-        default: "save once the network is back"
+            "save when you are connected to a majority of the newsroom"
+        default: "save when you are connected again"
         }
     }
 

@@ -12,12 +12,12 @@ extension Views {
     private func basicEvent(_ announcement: Announcement) -> Event? {
         switch announcement {
         case .claimed(let claim): return change(.claimed, claim)
-        case .released(let claim): return change(.released, claim)
+        case .released(let claim): return release(of: claim)
         case .uncertified(let claim):
             let text =
                 "the claim of \(claim.article) by \(short(holder(of: claim))) needs a majority "
                 + "again"
-            return event(.released, text + "; nobody holds it until then", of: claim)
+            return event(.released, text + ". Nobody holds it until then", of: claim)
         case .orphaned(let claim): return change(.orphaned, claim)
         case .restored(let claim): return change(.restored, claim)
         case .amended(let claim):
@@ -46,7 +46,11 @@ extension Views {
             return event(.taken, text, of: claim)
         case .offered(let claim, let recipient):
             let recipient = holder(recipient)
-            let text = "\(claim.article) was released, and goes to \(short(recipient))"
+            let giver = short(holder(of: claim))
+            let text =
+                state.claim(of: claim.article, by: claim.member)?.loss == nil
+                ? "\(giver) gave \(claim.article) to \(short(recipient))"
+                : "\(giver) did not answer, so \(short(recipient)) gets \(claim.article)"
             return event(.offered, text, of: claim) { $0.to = recipient }
         case .given(let claim, let giver): return gift(claim, by: giver)
         case .asked(let waitRequest): return question(waitRequest)
@@ -120,7 +124,7 @@ extension Views {
             return "\(lock.article) (\(words.name(lock.holder))\(state))"
         }
         let text =
-            "here: \(Self.list(here, "members")); held: \(Self.list(held, "articles"))"
+            "online: \(Self.list(here.sorted(), "members")). Held: \(Self.list(held, "articles"))"
         return Event(.snapshot, text) {
             $0.presence = presence
             $0.locks = locks
@@ -156,21 +160,33 @@ extension Views {
         }
     }
 
+    /// A lock also ends without a release, for example when its holder is removed.
+    private func release(of claim: Claim) -> Event {
+        guard let last = state.claim(of: claim.article, by: claim.member), !last.isHeld,
+            last.loss == nil
+        else { return change(.released, claim) }
+        return event(.released, "\(short(holder(of: claim))) released \(claim.article)", of: claim)
+    }
+
     private func unverified(_ claim: Claim) -> Event {
         guard let uncertainty = state.locking.claims.unverifiedReason(about: claim) else {
             return change(.unverified, claim)
         }
         let why = explanation(of: uncertainty, about: claim)
-        return event(.unverified, "\(claim.article) is unverified: \(why)", of: claim) {
+        let text = Wording.terminal.join(["your lock of \(claim.article) is not confirmed", why])
+        return event(.unverified, text, of: claim) {
             $0.why = why
         }
     }
 
     private func line(_ article: ArticleID) -> Event {
         let waiters = line(of: article)
-        let names = waiters.map { "\(short($0.who))\($0.asks ? " (asks)" : "")" }
-        let who = names.isEmpty ? "nobody" : names.joined(separator: ", ")
-        return Event(.line, "in line for \(article): \(who)", of: "\(article)") {
+        let names = waiters.map { "\(short($0.who))\($0.asks ? " (asked for it)" : "")" }
+        let text =
+            names.isEmpty
+            ? "nobody is waiting for \(article) any more"
+            : "waiting for \(article): \(names.joined(separator: ", "))"
+        return Event(.line, text, of: "\(article)") {
             $0.desk = state.contests[article]?.deciding?.claim.desk?.description
             $0.line = waiters
             $0.lock = lock(of: article)
@@ -190,7 +206,7 @@ extension Views {
             let given = giver.flatMap { state.claim(of: claim.article, by: $0) }
             if given?.loss?.reason == .unanswered { $0.reason = .unanswered }
             let notices = state.locking.claims.inbox.lockNotices[claim.article]
-            if let notice = notices?.first(where: { $0.kind == .gift }) {
+            if let notice = notices?.first(where: \.isArrival) {
                 $0.notice = "\(notice.id)"
                 $0.at = timestamp(notice.at)
             }
@@ -202,7 +218,7 @@ extension Views {
             return state.heldClaim(of: notice.article).map { gift($0, by: notice.colleague) }
         }
         return personal(.missed, of: notice.article) {
-            $0.by = holder(notice.colleague)
+            $0.by = notice.colleague.map { holder($0) }
             $0.message = message?.description
             $0.notice = "\(notice.id)"
             $0.at = timestamp(notice.at)
@@ -291,7 +307,7 @@ extension Views {
 
     func overuse(by redeemers: [MemberID]) -> String {
         let names = Self.list(redeemers.map { "\(holder($0))" }, "machines")
-        return "an invite was used by more machines than it allows: \(names); an admin should "
+        return "an invite was used by more machines than it allows: \(names). An admin should "
             + "remove any machine that nobody recognises"
     }
 

@@ -13,7 +13,11 @@ extension Views {
         }
         let detailed = LockExplainer(views: self, article: article, isVerbose: true)
         let brief = LockExplainer(views: self, article: article, isVerbose: false)
-        let warnings = [caveat?.text].compactMap(\.self)
+        // The last sentence about an unverified lock already says that the user is offline.
+        let warnings =
+            detailed.permission.outcome == .unverified
+                && [.cutOff, .unknownNetwork].contains(caveat?.code)
+            ? [] : [caveat?.text].compactMap(\.self)
         var explanation = Explanation(
             article: "\(article)", sentences: detailed.sentences + warnings,
             lock: lock(of: article), rule: decision.map { .init($0.rule) }, lost: lost,
@@ -25,7 +29,8 @@ extension Views {
         let words = wording(about: "\(article)")
         let claim = state.locking.claims.lock(of: article)?.claim
         explanation.editorText = words.join([
-            words.text(of: explanation), claim.flatMap { absence(ofHolder: $0, in: words) },
+            words.text(of: explanation, absence: absence(ofHolderOf: article)),
+            claim.flatMap { doubtWhileAlone(about: $0, in: words) },
             caveat.map { $0.editorText ?? words.t("Looking for colleagues…") },
         ])
         return explanation

@@ -18,11 +18,13 @@ extension Views {
             note: handover.note?.description)
     }
 
+    /// A machine at which the editor is active does not show the note of a linked machine.
     func away(_ member: MemberID) -> AwayNote? {
-        state.locking.away(of: member).map {
-            AwayNote(
-                note: "\($0.note)", since: timestamp(state.peers.localTime($0.since, of: member)))
-        }
+        guard let away = state.locking.away(of: member),
+            away.machine == member || state.locking.activity(of: member)?.isIdle != false
+        else { return nil }
+        let since = state.peers.localTime(away.since, of: away.machine)
+        return AwayNote(note: "\(away.note)", since: timestamp(since))
     }
 
     func yield(_ lock: Claim, to recipient: MemberID) -> Event {

@@ -98,7 +98,9 @@ extension Views {
             locks += list("reserved again on the new machine", kept)
             if !kept.isEmpty { locks += "; \(Self.limitsOfRekey)" }
             let guests = state.roster.seats(of: id).map { holder($0).editor }
-            if !guests.isEmpty { locks += "; its seats go too: \(Self.list(guests, "guests"))" }
+            if !guests.isEmpty {
+                locks += ". Its guest accounts end too: \(Self.list(guests, "guests"))"
+            }
             if change == .rekeying {
                 return """
                     the key of \(who) would be revoked permanently, and you would get a code \
@@ -216,10 +218,11 @@ extension Views {
         case .isAdmin: return .forbidden("\(who) \(who.isSelf ? "are" : "is") an admin already")
         case .isSeat where change == .rekeying:
             return .forbidden(
-                "\(who) is a seat; to end its sign-ins, run `byline seats link` on its host")
+                "\(who) is a guest. To sign a guest out, run `byline seats link` on the machine that hosts the account"
+            )
         case .isSeat:
             return .forbidden(
-                "\(who) is a seat, which cannot be an admin; choose a member with a machine")
+                "\(who) is a guest, and so cannot be an admin. Choose a member with a machine")
         case .isSenior:
             return .forbidden(
                 "\(who) was an admin before you, and can be removed only by a more senior "

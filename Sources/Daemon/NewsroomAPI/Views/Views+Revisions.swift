@@ -46,7 +46,7 @@ extension Views {
         guard let copy else { return nil }
         func saved(_ last: Newsroom.Revision) -> String {
             "\(short(holder(last.member))) saved revision \(last.name) of \(article), but you "
-                + "have \(copy); fetch the latest revision before you edit"
+                + "have \(copy). Fetch the latest revision before you edit"
         }
         switch state.locking.claims.status(ofCopy: copy, of: article) {
         case .current: return nil
@@ -56,7 +56,7 @@ extension Views {
         case .possiblyNewer(let last):
             return
                 "this machine has never seen revision \(copy) of \(article), which may "
-                + "have been saved while it was away; the last known revision is \(last.name)"
+                + "have been saved while it was offline. The last known revision is \(last.name)"
         }
     }
 

@@ -73,6 +73,7 @@ final class Views: Sendable {
             if [waitRequest.member, state.heldClaim(of: article)?.member].contains(state.member) {
                 waiter.message = waitRequest.ask?.message?.description
                 waiter.askedAt = state.locking.arrival(of: waitRequest).map(timestamp)
+                waiter.expectedAt = state.locking.promisedTime(for: waitRequest).map(timestamp)
             }
             return waiter
         }
@@ -195,7 +196,7 @@ final class Views: Sendable {
             && view.activity?.viewing.isEmpty != false
         var presence = BylineClient.Presence(
             holder(member), state: .init(view.status), editing: editing.map(\.description),
-            lastHeard: view.heard.map(timestamp),
+            lastHeard: lastSeen(view).map(timestamp),
             activity: isUnattended ? nil : activity(view.activity),
             lastActive: isUnattended ? nil : state.locking.lastActive(member).map(timestamp),
             viewing: view.activity?.viewing.map(\.description) ?? [], agents: agents(editing),
@@ -211,6 +212,16 @@ final class Views: Sendable {
         }
         if !reports.isEmpty { presence.changes = Dictionary(reports) { first, _ in first } }
         return presence
+    }
+
+    /// Returns when a member was last heard or, if that is later, when it claimed one of its
+    /// articles. This machine may have learned of that claim from somebody else. The result is only
+    /// for display, because it depends on the member's clock.
+    func lastSeen(_ view: PresenceView) -> WallTime? {
+        guard view.status != .here else { return view.heard }
+        let claims = view.editing.compactMap(state.heldClaim(of:))
+        let times = claims.map { state.peers.localTime($0.began, of: $0.member) }
+        return (times.filter { $0 <= state.now.wall } + [view.heard].compactMap(\.self)).max()
     }
 
     /// Returns the agents that hold any of these articles, sorted by name.

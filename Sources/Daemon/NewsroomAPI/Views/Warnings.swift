@@ -38,8 +38,8 @@ public enum Warnings {
             let name = "\(device.holder.editor) on \(device.holder.device)"
             warn(
                 .deviceOffered,
-                "\(name) claims to be one of your devices. If it is, run `byline devices "
-                    + "--add \(device.holder.member.prefix(12))`; if not, tell an admin",
+                "\(name) claims to be one of your machines. If it is, run `byline devices "
+                    + "--add \(device.holder.member.prefix(12))`. If not, tell an admin",
                 member: device.holder.member)
         }
         if let since = state.peers.adminsMissingSince {
@@ -58,8 +58,8 @@ public enum Warnings {
         if state.log.isDiskRefusing {
             warn(
                 .diskFailing,
-                "this machine cannot write to its disk; free some space and check the log. "
-                    + "Until then, new claims are unverified, because a restart would lose them"
+                "this machine cannot write to its disk. Free some space, and check the log. "
+                    + "Until then, new claims are not confirmed, because a restart would lose them"
                     + (state.log.isMute
                         ? ". Colleagues also receive nothing from this machine, and may "
                             + "claim the articles that you hold" : ""))
@@ -180,7 +180,7 @@ public enum Warnings {
                     """
                     this machine's logical clock is far ahead of the other members' clocks. They \
                     ignore its messages until they catch up, which may take minutes or never \
-                    happen. If this warning persists, move the home directory aside and join \
+                    happen. If this warning persists, move the data directory aside and join \
                     again with a new code
                     """))
         }
@@ -287,7 +287,7 @@ public enum Warnings {
     private static func ownDuplicate(in state: NewsroomState) -> String {
         let host = state.peers.hosts(ofDuplicated: state.member).first.map { " at \($0)" } ?? ""
         return """
-            this machine and another\(host) are using the same key, probably because a home \
+            this machine and another\(host) are using the same key, probably because a data \
             directory or a disk was copied. They cannot be told apart, so neither may claim or \
             save. \(remedy)
             """
@@ -302,20 +302,20 @@ public enum Warnings {
         return
             """
             two machines are using the key of \(who.editor) on \(who.device)\(places), probably \
-            because a home directory or a disk was copied. Their locks are unverified. \(remedy)
+            because a data directory or a disk was copied. Their locks are not confirmed. \(remedy)
             """
     }
 
     private static let remedy =
-        "On the copy, stop bylined, move its home directory aside and join again with a "
-        + "new code; the original resumes 20 s later"
+        "On the copy, stop bylined, move its data directory aside and join again with a "
+        + "new code. The original resumes 20 s later"
 
-    /// Describes missing acks, such as "2 more acknowledgements, from Grace on host-2, Linus on
+    /// Describes missing acks, such as "2 more confirmations, from Grace on host-2, Linus on
     /// host-3".
     static func acks(_ missing: MissingAcks?) -> String {
-        guard let missing else { return "acknowledgements from a majority" }
+        guard let missing else { return "confirmations from a majority" }
         let count =
-            missing.count == 1 ? "1 more acknowledgement" : "\(missing.count) more acknowledgements"
+            missing.count == 1 ? "1 more confirmation" : "\(missing.count) more confirmations"
         guard !missing.members.isEmpty else { return count }
         let shown = missing.members.prefix(NewsroomAPILimits.namedMembers).map {
             "\($0.editor) on \($0.device)"

@@ -22,7 +22,7 @@ struct BootReader {
         boot.hasInherited = try meta.number("inherited", as: Int.self) == 1
         if let since = try meta.time("away_since") {
             let note = try? Text(meta.string("away_note"), limit: NewsroomLimits.noteBytes)
-            boot.away = note.map { Away(note: $0, since: since) }
+            boot.away = Away(note: note, since: since)
         }
         boot.ownClaims = try ownClaims()
         boot.claimOwners = try claimOwners()

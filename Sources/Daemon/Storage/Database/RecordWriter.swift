@@ -31,7 +31,7 @@ struct RecordWriter {
         case .away(let away):
             try run(
                 "UPDATE meta SET away_note = ?, away_since = ?",
-                [away?.note.description, away?.since.millisecondsSinceEpoch])
+                [away?.note?.description, away?.since.millisecondsSinceEpoch])
         case .inherited: try run("UPDATE meta SET inherited = 1", [])
         case .fact(let fact):
             try run(

@@ -54,7 +54,7 @@ extension Handover {
 extension MemberStatus {
     var field: Byline_V1_Status {
         .filled {
-            $0.awayNote = away?.note.description ?? ""
+            $0.awayNote = away?.note?.description ?? ""
             $0.awaySince = away?.since.millisecondsSinceEpoch ?? 0
             $0.folders = folders?.map(\.description) ?? []
             $0.yieldRequests = yieldRequests.map { request in
@@ -71,9 +71,8 @@ extension MemberStatus {
         let note = try? Text(field: field.awayNote, limit: NewsroomLimits.noteBytes)
         let requests = field.yieldRequests.prefix(NewsroomLimits.yieldRequests)
         self.init(
-            away: note.map {
-                Away(note: $0, since: WallTime(millisecondsSinceEpoch: field.awaySince))
-            },
+            away: note == nil && field.awaySince == 0
+                ? nil : Away(note: note, since: WallTime(millisecondsSinceEpoch: field.awaySince)),
             yieldRequests: requests.filter { $0.lamport <= written }.compactMap { request in
                 (try? StampID(field: request.claim)).map {
                     YieldRequest(claim: $0, lamport: LamportStamp(clamping: request.lamport))

@@ -428,7 +428,7 @@ nonisolated struct Byline_V1_Status: Sendable {
   /// Empty if the editor is not away.
   var awayNote: String = String()
 
-  /// The time at which the note was set.
+  /// The time at which the note was set or cleared.
   var awaySince: Int64 = 0
 
   /// The author's open requests.

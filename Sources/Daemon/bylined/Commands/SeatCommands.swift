@@ -30,7 +30,7 @@ struct GatewayCommand: AsyncParsableCommand {
 /// `bylined seat`: the daemon of one guest. The gateway starts it.
 struct SeatCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "seat", abstract: "Run the daemon of a seat.", shouldDisplay: false)
+        commandName: "seat", abstract: "Run the daemon of a guest account.", shouldDisplay: false)
 
     @ParentCommand var daemon: Bylined
 

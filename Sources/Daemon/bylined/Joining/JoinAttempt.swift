@@ -179,6 +179,6 @@ final class JoinRecordBuffer: RecordStore {
             if !new.isEmpty { records.refused = new }
             return false
         }
-        completion(isWritten ? .success(()) : .failure(.closed(path: "the home")))
+        completion(isWritten ? .success(()) : .failure(.closed(path: "the data directory")))
     }
 }

@@ -68,7 +68,7 @@ enum JoinMessages {
         case .inviteExpired, .inviteWithdrawn: "ask an admin for a new code (`byline invite`)"
         case .inviteUsed:
             "if you did not use it, tell an admin; ask for a new code (`byline invite`)"
-        case .removed: "move the home directory aside and join with a new code (`byline invite`)"
+        case .removed: "move the data directory aside and join with a new code (`byline invite`)"
         case .inviteUnknown, .factsMissing:
             "start bylined on the machine that invited you, and try again"
         case .notAMember, .otherNewsroom, .enoughLinks: "try again"

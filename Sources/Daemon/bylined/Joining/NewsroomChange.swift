@@ -129,7 +129,7 @@ struct NewsroomChange {
         } catch {
             warning =
                 "the old history is not saved as CSV; run `bylined` and `byline history --csv` "
-                + "with the home \(aside)"
+                + "with the data directory \(aside)"
         }
         try swap.discardStaging()
         return (aside, warning)

@@ -156,7 +156,7 @@ extension AgentSession {
                 """
             case .unsaved?, .cutOff?:
                 """
-                Do not edit it: the holder cannot be reached, and may have unsaved changes. Only a \
+                Do not edit it: the holder is offline, and may have unsaved changes. Only a \
                 person can take it over, so tell your user.
                 """
             case _ where answer.lock?.reserved == true:
@@ -166,8 +166,8 @@ extension AgentSession {
                 """
             case _ where answer.holderGone:
                 """
-                Do not edit it yet: the holder is gone, and cannot answer. Call wait to get it \
-                when the lock is orphaned.
+                Do not edit it yet: the holder is offline, and cannot answer. Call wait to get it \
+                when it may be claimed.
                 """
             default:
                 """
@@ -228,7 +228,7 @@ extension AgentSession {
     }
 
     private func left(_ arguments: ToolArguments, _ lock: Lock?) -> ToolResult {
-        result("left", arguments, lock, next: "You have left the line. Do not edit it.")
+        result("left", arguments, lock, next: "You have left the queue. Do not edit it.")
     }
 
     private func waiting(_ arguments: ToolArguments, _ lock: Lock?, place: Int?) -> ToolResult {
@@ -236,7 +236,7 @@ extension AgentSession {
             "waiting", arguments, lock,
             next: """
                 Do not edit it yet. You stay in line: call wait to continue waiting, or release to \
-                leave the line.
+                leave the queue.
                 """)
         result.place = place
         return result

@@ -57,7 +57,7 @@ enum Tool: String, CaseIterable, Encodable, Sendable {
             "Releases an article that you hold, or leaves its line. Call it as soon as you have "
                 + "finished with the article, because colleagues cannot edit it until then."
         case .wait:
-            "Joins the line for an article without disturbing its holder, and returns when you "
+            "Joins the queue for an article without disturbing its holder, and returns when you "
                 + "hold it or the time is over. Call it after a refused claim."
         case .ask:
             "Asks the holder to hand an article over, and waits for the answer. It interrupts a "
@@ -69,7 +69,7 @@ enum Tool: String, CaseIterable, Encodable, Sendable {
             "Records that you have written an article, so that colleagues are warned of outdated "
                 + "copies. Call it after each write. You keep the lock."
         case .history:
-            "Lists who held articles, when, and how each tenure ended. Call it to find out who "
+            "Lists who held articles, when, and how each lock ended. Call it to find out who "
                 + "worked on an article last."
         case .why:
             "Explains who holds an article and why. Call it when a refusal or a failed check is "
@@ -128,7 +128,7 @@ enum Tool: String, CaseIterable, Encodable, Sendable {
             case .history: ("listed.", ["tenures", "warning"])
             case .why: ("explained.", lock + ["explanation"])
             case .claim: ("held, staleCopy, pending or refused.", lock)
-            case .release: ("released, left (the line) or notHeld.", lock)
+            case .release: ("released, left (the queue) or notHeld.", lock)
             case .wait: ("held, staleCopy, pending, waiting, left or refused.", lock + ["place"])
             case .ask:
                 (

@@ -89,7 +89,7 @@ package struct ConflictText: Codable, Hashable, Sendable {
         }
     }
 
-    /// Returns the text's name for messages, such as "your text (09:12)".
+    /// Returns the text's name for messages, such as "your version (09:12)".
     package func label(now: Timestamp) -> String { label(Wording(terminalAbout: "", now: now)) }
 
     package func label(_ wording: Wording) -> String {
@@ -98,16 +98,17 @@ package struct ConflictText: Codable, Hashable, Sendable {
     }
 
     private func title(_ wording: Wording) -> String {
-        if isOwn { return wording.t("your text") }
+        if isOwn { return wording.t("your version") }
         if let name = author?.name(in: wording) {
-            return wording.t("the text of {name}", ["name": name])
+            return wording.t("the version of {name}", ["name": name])
         }
         if let title = originTitle(wording) { return title }
-        return file == nil ? wording.t("the article's text") : wording.t("the displaced text")
+        return file == nil
+            ? wording.t("the article's current version") : wording.t("the replaced version")
     }
 
     private func originTitle(_ wording: Wording) -> String? {
-        storedTitle ?? origin?.title(wording)
+        (storedTitle.flatMap(TextOrigin.init(stored:)) ?? origin)?.title(wording) ?? storedTitle
     }
 
     /// Fills in missing details from another record of the same text.

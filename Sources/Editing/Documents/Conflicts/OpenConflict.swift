@@ -71,8 +71,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
 
     package func text(now: Timestamp) -> String {
         let labels = texts.map { $0.label(now: now) + ($0.file.map { " in \($0)" } ?? "") }
-        return "\(article) has a conflict between \(labels.joined(separator: " and ")); "
-            + "resolve it with `byline merge` or `byline compare`"
+        return "\(article) has a conflict between \(labels.joined(separator: " and ")). "
+            + "Resolve it with `byline merge` or `byline compare`"
     }
 
     // MARK: New texts

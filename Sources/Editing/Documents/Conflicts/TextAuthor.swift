@@ -47,16 +47,35 @@ enum TextOrigin: Codable, Hashable, Sendable {
     case held(by: TextAuthor)
     case copy(device: String)
 
+    /// Parses the title under which versions up to 0.12.0 stored an origin.
+    init?(stored title: String) {
+        let fixed: [String: TextOrigin] = [
+            "the article's text": .article, "the text written on this machine": .writtenHere,
+            "the text written on another machine": .writtenElsewhere,
+            "the text written over it": .writtenOver,
+        ]
+        if let origin = fixed[title] {
+            self = origin
+        } else if title.hasPrefix("the text that "), title.hasSuffix(" had") {
+            let name = title.dropFirst("the text that ".count).dropLast(" had".count)
+            self = .held(by: TextAuthor(stored: String(name)))
+        } else if title.hasPrefix("the text on ") {
+            self = .copy(device: String(title.dropFirst("the text on ".count)))
+        } else {
+            return nil
+        }
+    }
+
     func title(_ words: Wording) -> String {
         switch self {
-        case .article: words.t("the article's text")
-        case .writtenHere: words.t("the text written on this machine")
-        case .writtenElsewhere: words.t("the text written on another machine")
-        case .writtenOver: words.t("the text written over it")
+        case .article: words.t("the article's current version")
+        case .writtenHere: words.t("the version written on this machine")
+        case .writtenElsewhere: words.t("the version written on another machine")
+        case .writtenOver: words.t("the version written over it")
         case .held(let holder):
-            holder.name(in: words).map { words.t("the text that {name} had", ["name": $0]) }
-                ?? words.t("the text that you had")
-        case .copy(let device): words.t("the text on {device}", ["device": device])
+            holder.name(in: words).map { words.t("the version that {name} had", ["name": $0]) }
+                ?? words.t("the version that you had")
+        case .copy(let device): words.t("the version on {device}", ["device": device])
         }
     }
 }

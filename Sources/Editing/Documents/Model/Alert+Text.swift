@@ -60,7 +60,7 @@ extension Wording {
         case .replaced(_, let author):
             return [
                 t(
-                    "{name} saved {article} over your version, and that text may lack your "
+                    "{name} saved {article} over your version, and that version may lack your "
                         + "changes.",
                     ["name": subject(author)]),
                 t("Compare the two."),
@@ -70,7 +70,8 @@ extension Wording {
                 text(
                     of: change(notice, from: source),
                     whileHeldBy: holder.isThisEditor ? nil : holder),
-                isKept && notice.kind != .renamed ? t("Byline has kept the text as it was.") : nil,
+                isKept && notice.kind != .renamed
+                    ? t("Byline has kept the version from before.") : nil,
             ]
         case .savedWithoutLock(let holder, let isHolderTold, let isKept):
             let kept = isKept ? t("Byline has kept yours.") : nil
@@ -111,13 +112,16 @@ extension Wording {
     /// her window.
     private func outdating(by save: Revision?) -> String {
         guard let save else {
-            return t("{article} has changed, and your window may have the older text.")
+            return t("{article} has changed, and your window may have the older version.")
         }
         let values = ["name": subject(save.by), "time": time(save.at)]
         return save.by.isThisEditor
-            ? t("You merged {article} at {time}, and your window may have the older text.", values)
+            ? t(
+                "You merged {article} at {time}, and your window may have the older version.",
+                values)
             : t(
-                "{name} saved {article} at {time}, and your window may have the older text.", values
+                "{name} saved {article} at {time}, and your window may have the older version.",
+                values
             )
     }
 
@@ -139,11 +143,13 @@ extension Wording {
             return [fact, t("Ask who made them: their machine may have a copy.")]
         }
         guard isForTerminal else {
-            return [fact, t("Byline has kept the text with those changes under Earlier versions.")]
+            return [
+                fact, t("Byline has kept the version with those changes under Earlier versions."),
+            ]
         }
         return [
             fact,
-            "Byline has kept that text, which `byline versions` lists as \(revision.prefix(8))",
+            "Byline has kept that version, which `byline versions` lists as \(revision.prefix(8))",
         ]
     }
 
@@ -151,8 +157,10 @@ extension Wording {
         let fact = t(
             "{name} saved {article} over your version of {time}, without your changes.",
             ["name": subject(author), "time": time(keptAt)])
-        guard isForTerminal else { return [fact, t("Your text is kept under Earlier versions.")] }
-        return [fact, "`byline versions` lists your text as \(revision.prefix(8))"]
+        guard isForTerminal else {
+            return [fact, t("Your version is kept under Earlier versions.")]
+        }
+        return [fact, "`byline versions` lists your version as \(revision.prefix(8))"]
     }
 
     private func staleSave(over save: Revision?) -> [String?] {
@@ -180,7 +188,9 @@ extension Wording {
     private func saveWithoutLock(of holder: Holder, isHolderTold: Bool) -> [String?] {
         let who = ["name": name(holder)]
         if isHolderTold || holder.isSelf {
-            return [t("You saved {article}, but it is held by {name}. Merge your texts.", who)]
+            return [
+                t("You saved {article}, but it is held by {name}. Merge the two versions.", who)
+            ]
         }
         return [
             t("You saved {article} without its lock, and {name} may still be editing it.", who),

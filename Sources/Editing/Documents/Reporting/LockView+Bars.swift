@@ -138,7 +138,7 @@ extension LockView {
         ]
         let severityIfClean: Severity = hasSaved ? .information : .warning
         var bar = Message(.held, isDirty ? .error : severityIfClean, words.join(sentences))
-        bar.actions = offers(about: lock, leaving: words.t("Leave the line"), title: words.title)
+        bar.actions = offers(about: lock, leaving: words.t("Stop waiting"), title: words.title)
         return bar
     }
 

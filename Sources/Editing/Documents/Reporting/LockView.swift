@@ -150,7 +150,7 @@ package struct LockView {
     package var actions: [Offer] {
         guard let lock, !file.isDaemonAway else { return [] }
         guard lock.isEditorsOwn else {
-            return offers(about: lock, leaving: "Leave the line") { offer in
+            return offers(about: lock, leaving: "Stop waiting") { offer in
                 switch offer {
                 case .ask: "Ask \(lock.holder) for \(article)"
                 case .wait: "Wait in line"

@@ -39,7 +39,7 @@ package struct Conflict: Hashable, Sendable {
     let texts: [ConflictText]
 
     func description(_ words: Wording) -> String {
-        let first = current == .unknown ? words.t("one text") : texts[0].label(words)
+        let first = current == .unknown ? words.t("one version") : texts[0].label(words)
         // Translators: Another text, in the sentence about a sync conflict.
         let second = displaced == .unknown ? words.t("another") : texts[1].label(words)
         return words.t(

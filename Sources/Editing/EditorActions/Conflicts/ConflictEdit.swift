@@ -78,7 +78,7 @@ package struct ConflictEdit {
             readers: Readers(of: file.path, file.metadata))
         let remaining = try await conflict.end(rival, resolution, isShared: true, in: words)
         let done = words.t(
-            "{article} has the merged text, and both earlier texts are kept as versions.",
+            "{article} is merged. Byline has kept both earlier versions.",
             ["article": file.article])
         let leftovers = ended.map { removeConflictFile(of: $0, words) }
         return words.join([done] + leftovers + [remaining])

@@ -18,7 +18,7 @@ package struct MergeProposal {
         }
 
         let article: String
-        /// The revisions of the file, of the other text, and of the text that both were made from.
+        /// The revisions of the file, of the other text, and of the version that both were made from.
         let revision, text, base: String?
         /// Those of the file's text and of the other one.
         let authors: [Author]
@@ -71,7 +71,7 @@ package struct MergeProposal {
             base: view.base(of: rival), authors: authors)
         guard file != nil || Mount(of: sides.file.path).isSafeToRead else {
             report.reason = Wording.editor.t(
-                "on this share, the file can be read only while you hold it")
+                "on this network share, the file can be read only while you hold it")
             return
         }
         do {
@@ -82,15 +82,16 @@ package struct MergeProposal {
             else { throw MissingBase.notKept }
             try await merge(
                 [
-                    TextFile(path: path, label: Wording.editor.t("the earlier text")), sides.file,
+                    TextFile(path: path, label: Wording.editor.t("the earlier version")),
+                    sides.file,
                     sides.other,
                 ],
                 hasColours: hasColours)
         } catch MissingBase.unknown {
-            report.reason = Wording.editor.t("the text that both were made from is not known")
+            report.reason = Wording.editor.t("the version that both were made from is not known")
         } catch is MissingBase {
             report.reason = Wording.editor.t(
-                "the text that both were made from is not kept on this machine")
+                "the version that both were made from is not kept on this machine")
         }
     }
 

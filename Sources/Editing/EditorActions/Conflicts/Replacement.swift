@@ -70,6 +70,6 @@ extension VersionStore {
                 "no version of \(path) can be kept, so nothing changes: \(error.cause)",
                 command: error.command)
         }
-        throw FileError("the kept version of \(path) has gone; try again")
+        throw FileError("the kept version of \(path) no longer exists; try again")
     }
 }

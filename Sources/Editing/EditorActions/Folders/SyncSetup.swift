@@ -38,22 +38,22 @@ struct SyncSetup {
         let limit =
             tool.kind == .nextcloud
             ? " LibreOffice gets none, because Nextcloud would lock the holder out." : ""
-        if tool.ignoresMarkers { return "The rules of \(name) ignore marker files.\(limit)" }
+        if tool.ignoresMarkers { return "The rules of \(name) ignore lock files.\(limit)" }
         guard let file = tool.rulesFile else {
-            return "Marker files cannot be kept out of \(name), so \(Self.consequence)."
+            return "Lock files cannot be kept out of \(name), so \(Self.consequence)."
         }
-        let question = "\(name) must ignore marker files. Add the rules to \(file)? [Y/n]"
+        let question = "\(name) must ignore lock files. Add the rules to \(file)? [Y/n]"
         guard
             writesIgnores
                 || dialogue.ask(question).map({ ["", "y", "yes"].contains($0.lowercased()) })
                     == true
         else {
-            return "The rules of \(name) do not ignore marker files, so \(Self.consequence). Run "
+            return "The rules of \(name) do not ignore lock files, so \(Self.consequence). Run "
                 + "this command again with --write-ignores."
         }
         try tool.writeRules()
         return tool.ignoresMarkers
-            ? "Added the rules for marker files to \(file).\(limit)"
+            ? "Added the rules for lock files to \(file).\(limit)"
             : "Added rules to \(file), but \(name) does not confirm them, so \(Self.consequence)."
     }
 

@@ -79,7 +79,8 @@ package struct WatchedFolders {
             steps.append("Deleted \(leftover).")
         }
         if let replaced = plan.replaced { steps.append("\(replaced.path) is no longer watched.") }
-        steps.append("Added \(candidate.root) as the folder \(name), a \(mode.rawValue).")
+        let kind = mode == .share ? "network share" : "synced folder"
+        steps.append("Added \(candidate.root) as the \(kind) \(name).")
         if let limitation = FolderLimitation.sentence(about: entry, in: home) {
             steps.append(limitation)
         }

@@ -65,7 +65,8 @@ package enum FolderLimitation: Sendable {
 
     private func cause(in words: Wording) -> String {
         switch self {
-        case .unsafeToRead: words.t("Reading a file on this kind of share can make a save fail.")
+        case .unsafeToRead:
+            words.t("Reading a file on this kind of network share can make a save fail.")
         case .polled: words.t("It only checks this folder at intervals.")
         case .sharedLocalDisk:
             words.t("On a shared disk, it cannot tell your saves from a colleague's.")

@@ -172,7 +172,7 @@ final class MarkerPlanter {
     }
 
     private var travellingProblem: String {
-        "other machines create or remove markers in \(folder.root); make your sync tool ignore "
+        "other machines create or remove lock files in \(folder.root); make your sync tool ignore "
             + "them, or add the folder with --share if all editors open the same files"
     }
 

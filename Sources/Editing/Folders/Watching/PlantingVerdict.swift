@@ -20,7 +20,7 @@ struct PlantingVerdict {
         if tools.isEmpty, !isConfirmed {
             safe = []
             problem =
-                "the sync tool of \(folder.root) is unknown and may carry markers, \(consequence); "
+                "the sync tool of \(folder.root) is unknown and may carry lock files, \(consequence); "
                 + "run `\(command)`, which lists what the tool must exclude"
         }
         for tool in tools where problem == nil {
@@ -33,7 +33,7 @@ struct PlantingVerdict {
                     : "; add \(SyncTool.patterns.joined(separator: " ")) to \(file), one a line"
             }
             problem =
-                "\(tool.kind.rawValue) may carry markers out of "
+                "\(tool.kind.rawValue) may carry lock files out of "
                 + "\(isOwn ? folder.root : folder.absolute(directory)), \(consequence)"
                 + (remedy ?? "")
         }

@@ -130,7 +130,7 @@ extension WatchedFolder {
         var all = tree.problems + planter.problems + markerProblems
         if isReadOnly {
             all.append(
-                "\(folder.root) is read-only, so editor programs leave no markers and nothing is "
+                "\(folder.root) is read-only, so programs leave no lock files and nothing is "
                     + "claimed there; make it writable, or use `byline claim FILE`")
         }
         if isOverSessionLimit {
@@ -161,7 +161,7 @@ extension WatchedFolder {
             guard seen.marker == nil, seen.document != nil, !seen.isNew(at: context.now) else {
                 return nil
             }
-            return "the marker \(folder.absolute(path)) is truncated or damaged, so it claims "
+            return "the lock file \(folder.absolute(path)) is truncated or damaged, so it claims "
                 + "nothing; delete it if nobody has that document open"
         }
     }

@@ -33,7 +33,7 @@ extension ExposedFile: CustomStringConvertible {
     /// The file, the problem and the command that fixes it.
     public var description: String {
         let file = path.quotedForShell
-        let elsewhere = "or choose another home with --home"
+        let elsewhere = "or choose another data directory with --home"
         switch fault {
         case .link:
             return

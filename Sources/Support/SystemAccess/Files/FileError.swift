@@ -47,7 +47,7 @@ public struct FileError: Error, Hashable, Sendable, CustomStringConvertible {
             case .readOnlyFileSystem: "mount it writable"
             case .noSpace, .diskQuotaExceeded: "free some disk space"
             case .noSuchFileOrDirectory, .notDirectory: "check the path"
-            default: "check the disk or the share"
+            default: "check the disk or the network share"
             }
         cause = "cannot \(operation.rawValue) \(path): \(errno); \(remedy)"
         call = Call(operation: operation, path: path, errno: errno)

@@ -60,14 +60,14 @@ import Testing
         let nobody = try await ada.command("who", "--desk", "nope")
         #expect(nobody.output == "Nobody is editing an article of the desk nope.\n")
         let watch = ada.spawn("watch", "--desk", "Sports")
-        try await watch.prints("held:")
+        try await watch.prints("Held:")
         try await grace.claim("essay")
         try await ada.release("match")
         try await watch.prints("released")
         let lines = try await watch.result(interrupting: true).output.split(separator: "\n")
         try #require(lines.count == 2)
-        #expect(lines[0].hasSuffix("held: match (you)"))
-        #expect(lines[1].hasSuffix("match was released; it is free"))
+        #expect(lines[0].hasSuffix("Held: match (you)."))
+        #expect(lines[1].hasSuffix(" released match."))
     }
 
     @Test(arguments: ["who", "locks", "watch", "history"])

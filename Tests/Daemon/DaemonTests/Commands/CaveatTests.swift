@@ -13,12 +13,15 @@ import Testing
     enum Situation: CaseIterable {
         case connected, alone, starting, cutOff, removed, colleaguesMoved, unableToSync
 
+        /// The caveat without its first letter, which may be a capital.
+        var caveatInSentence: String? { caveat.map { String($0.dropFirst()) } }
+
         /// How the caveat begins; nil if there is none.
         var caveat: String? {
             switch self {
             case .connected, .alone: nil
-            case .starting: "still looking for colleagues; locks are shown as last known"
-            case .cutOff: "this machine cannot reach any other member; locks are shown as last"
+            case .starting: "still looking for colleagues, so the locks may be out of date"
+            case .cutOff: "you are offline, so"
             case .removed: "removed you from the newsroom"
             case .colleaguesMoved: "your colleagues may have moved"
             case .unableToSync: "this machine cannot sync"
@@ -109,13 +112,13 @@ import Testing
                 let count = situation.caveat.map { all.ranges(of: $0).count }
                 // The JSON of `why` also has the summary, and the editor's wording.
                 let isOnce = count == 1 || view == "why budget --json" && [2, 3].contains(count)
-                let isSilent = said.errors.isEmpty && !all.contains("last known")
+                let isSilent = said.errors.isEmpty && !all.contains("may be out of date")
                 if said.status == 0, count == nil ? isSilent : isOnce { return true }
                 throw NotAsExpected(description: "\(said)")
             }
         }
         let last = try await ada.client.explain("budget").sentences.last ?? ""
-        #expect(last.contains(situation.caveat ?? "cannot save"))
+        #expect(last.lowercased().contains(situation.caveat ?? "cannot save"))
     }
 
     @Test(arguments: Situation.allCases)
@@ -131,7 +134,8 @@ import Testing
                 #expect(result.warning == nil)
                 continue
             }
-            #expect((result.warning ?? result.explanation?.last)?.contains(caveat) == true)
+            #expect(
+                (result.warning ?? result.explanation?.last)?.lowercased().contains(caveat) == true)
         }
     }
 
@@ -141,20 +145,21 @@ import Testing
     {
         try await enter(situation)
         let pipe = ada.spawn("watch")
-        try await pipe.prints(situation.caveat ?? "here: ")
+        try await pipe.prints(situation.caveatInSentence ?? "Online: ")
         let lines = try await pipe.result(interrupting: true).output.split(separator: "\n")
-        #expect(lines[0].contains("here: "))
+        #expect(lines[0].contains("Online: "))
         #expect(
-            lines.contains { $0.contains("last known") }
+            lines.contains { $0.contains("may be out of date") }
                 == [.starting, .cutOff].contains(situation))
         try await watchLive { shows in
-            let screen = try await shows(situation.caveat ?? "online")
+            let screen = try await shows(situation.caveatInSentence ?? "online")
             switch situation {
-            case .removed: #expect(!screen.contains(" online"))
+            case .removed, .starting, .cutOff, .colleaguesMoved:
+                #expect(!screen.contains(" online"))
             case .connected, .unableToSync: #expect(screen.contains("2 of 2 online"))
-            default: #expect(screen.contains("1 of 2 online"))
+            case .alone: #expect(screen.contains("1 of 2 online"))
             }
-            if situation == .cutOff { #expect(screen.contains("unreachable"), "\(screen)") }
+            if situation == .cutOff { #expect(screen.contains("last seen"), "\(screen)") }
         }
     }
 
@@ -178,9 +183,9 @@ import Testing
         try await enter(.cutOff)
         #expect(try await !ada.byline("locks --verbose").contains("1 of 1"))
         let row = try await ada.byline("who Grace").split(separator: "\n").last ?? ""
-        #expect(row.split(separator: " ").prefix(2) == ["Grace", "unreachable"])
+        #expect(row.split(separator: " ").prefix(3) == ["Grace", "last", "seen"])
         try await eventually("the prompt says so", within: .generous) {
-            try await ada.command("prompt").output == "essay unverified\n"
+            try await ada.command("prompt").output == "essay unconfirmed\n"
         }
         await ada.plugIn()
         try await office.agree(within: .seconds(30))
@@ -192,7 +197,7 @@ import Testing
         let pipe = ada.spawn("watch", "--json")
         try await pipe.prints("snapshot")
         try await enter(.cutOff)
-        try await pipe.prints("cannot reach any other member; locks", advancing: .seconds(1))
+        try await pipe.prints("cannot reach any colleague; locks", advancing: .seconds(1))
         await ada.plugIn()
         try await pipe.prints("in touch with your colleagues", advancing: .seconds(1))
         let events = try await pipe.result(interrupting: true).output.split(separator: "\n").map {

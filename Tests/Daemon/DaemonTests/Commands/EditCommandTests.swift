@@ -48,7 +48,7 @@ import Testing
         #expect(refused.errors.contains("Grace"))
         #expect(refused.output.isEmpty)
         let brief = ada.spawn("edit", "mayor", "-w", "0.5s", "--", "echo", "ran")
-        try await brief.prints("timed out", advancing: .seconds(1))
+        try await brief.prints("the time to wait is over", advancing: .seconds(1))
         let late = try await brief.result()
         #expect(late.status == 3 && late.output.isEmpty)
         let patient = ada.spawn("edit", "mayor", "-w", "30", "-E", "0", "--", "echo", "ran")

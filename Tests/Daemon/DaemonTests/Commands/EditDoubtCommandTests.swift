@@ -42,7 +42,7 @@ import Testing
         let pid = try await begun(in: ada.home.state)
         let trust = Event.change(.verified, of: "budget", lock: nil)
         try ada.hub.publish(doubt)
-        try await edit.prints("is unverified")
+        try await edit.prints("is not confirmed")
         #expect(!isStopped(pid))
         // Events are read in order, so the report of the loss follows all others.
         for event in [doubt, trust, trust] { try ada.hub.publish(event) }
@@ -53,8 +53,8 @@ import Testing
         #expect(result.status == 7)
         let said = result.errors.split(separator: "\n")
         try #require(said.count == 4, "\(said)")
-        #expect(said[0].hasPrefix("byline: budget is unverified, so someone"))
-        #expect(said[1] == "byline: budget is verified: you hold it")
+        #expect(said[0].hasPrefix("byline: your lock of budget is not confirmed. "))
+        #expect(said[1] == "byline: your lock of budget is confirmed again")
     }
 
     @Test func `--on-unverified stop suspends the command and its children`() async throws {
@@ -67,10 +67,10 @@ import Testing
         #expect(await eventually { isStopped(pid) })
         try Data().write(to: URL(fileURLWithPath: ada.home.state + "/stop"))
         await ada.plugIn()
-        try await edit.prints("is verified", advancing: .seconds(1))
+        try await edit.prints("is confirmed again", advancing: .seconds(1))
         let result = try await edit.result()
         #expect(result.status == 7, "\(result)")
-        #expect(result.errors.hasSuffix("byline: budget is verified: you hold it\n"))
+        #expect(result.errors.hasSuffix("byline: your lock of budget is confirmed again\n"))
     }
 
     @Test(.timed, arguments: [true, false])

@@ -51,7 +51,7 @@ import Testing
         #expect(try again.decoded(LockAnswer.self).lock?.token == lock.token)
         let release = try await ada.command("release", "\u{E9}")
         #expect(release.status == 0)
-        #expect(release.output == "You released \u{E9}; it is free.\n")
+        #expect(release.output == "You released \u{E9}. It is free.\n")
         for arguments in [["release", "\u{E9}"], ["release", "mayor"], ["claim", "mayor"]] {
             let refused = try await ada.command(arguments)
             #expect(refused.status == 3)
@@ -77,7 +77,10 @@ import Testing
             (["answer", "mayor", "--in", "soon"], 64, "soon"),
             (["ask", "mayor", "--within", "x"], 64, "x"),
             (["ask", "budget"], 3, "no need to ask"),
-            (["answer", "budget", "--in", "20m"], 0, "You answered Grace.\n"),
+            (
+                ["answer", "budget", "--in", "20m"], 0,
+                "You told Grace that you need 20 more minutes.\n"
+            ),
             (["answer", "budget", "--give"], 0, "You gave budget to Grace.\n"),
         ] {
             try await grace.perform(.ask, "budget")
@@ -94,10 +97,13 @@ import Testing
         try await ada.perform(.wait, "mayor")
         #expect(try await ada.command("remove", "Linus", "--yes").status == 0)
         for (arguments, status, words) in [
-            (["unwait", "mayor"], Int32(0), "You left the line for mayor.\n"),
-            (["unwait", "budget"], 3, "not in line for budget (see `byline claim --wait`)\n"),
-            (["give", "mayor", "Grace"], 3, "holds mayor, not you (see `byline locks`)\n"),
-            (["give", "budget", "Grace"], 3, "budget is free"),
+            (["unwait", "mayor"], Int32(0), "You are no longer waiting for mayor.\n"),
+            (
+                ["unwait", "budget"], 3,
+                "not in line for budget\n  wait in line:  byline claim budget --wait\n"
+            ),
+            (["give", "mayor", "Grace"], 3, "holds mayor, not you\n"),
+            (["give", "budget", "Grace"], 3, "nobody holds budget"),
             (["give", "mayor", "Linus"], 1, "was removed"),
             (["give", "mayor", "Eve"], 1, "no member is called \"Eve\"; choose one of"),
             (["give", "mayor"], 64, "name an article and a recipient"),
@@ -170,7 +176,7 @@ import Testing
         }
         #expect(events.first?.name == .snapshot && Array(events.dropFirst()) == published)
         #expect(events.count { $0.name == .lost } == 1 && result.status == 0)
-        #expect(result.errors.contains("lost the connection to the daemon; this command continues"))
+        #expect(result.errors.contains("the daemon does not answer. This command continues"))
     }
 
     @Test func `watch prints one sentence per event, with the relevant command`() async throws {
@@ -179,16 +185,18 @@ import Testing
         try await ada.claim("budget")
         try await grace.perform(.ask, "budget")
         let watch = ada.spawn("watch")
-        try await watch.prints("held:")
+        try await watch.prints("Held:")
         try ada.hub.publish(Event(EventName(rawValue: "weather"), "it rains"))
-        try await watch.prints("it rains")
+        try await watch.prints("It rains")
         let lines = try await watch.result(interrupting: true).output.split(separator: "\n")
         let texts = lines.map { String($0.dropFirst("14:03:07  ".count)) }
         try #require(texts.count == 4)
-        #expect(texts[0].hasSuffix("held: budget (you), mayor (Grace)"))
-        #expect(texts[1].hasPrefix("you lost essay: Grace took over"))
+        #expect(texts[0].hasSuffix("Held: budget (you), mayor (Grace)."))
+        #expect(texts[1].hasPrefix("You lost essay: Grace took over"))
         #expect(texts[2].hasPrefix("Grace would like budget"))
-        #expect(texts[2].hasSuffix(" (see `byline answer`)") && texts[3] == "it rains")
+        #expect(
+            texts[2].hasSuffix("keep it: `byline answer budget --decline`)")
+                && texts[3] == "It rains.")
     }
 
     @Test func `the details of the protocol are shown only with --verbose`() async throws {
@@ -241,7 +249,7 @@ import Testing
     @Test func `an interrupted watch exits with 0`() async throws {
         let (ada, _) = try await TestOffice.pair()
         let watch = ada.spawn("watch")
-        try await watch.prints("held:")
+        try await watch.prints("Held:")
         let result = try await watch.result(interrupting: true)
         #expect(result.status == 0 && result.errors.isEmpty)
     }
@@ -281,7 +289,7 @@ import Testing
             #expect(checked.status == status, "\(line): \(checked)")
             #expect(checked.errors.isEmpty == (status == 0))
             guard status == 0 else { continue }
-            #expect(checked.output == "Grace on host-2 holds mayor under token \(token)\n")
+            #expect(checked.output == "Grace holds mayor. The lock's token is \(token)\n")
         }
     }
 }

@@ -72,7 +72,7 @@ import Testing
         let (ada, _) = try await TestOffice.pair()
         let script = #"{ "$0" watch; echo $? >&2; } | head -1"#
         let said = try await Command([], home: ada.home.state, script: script).result()
-        #expect(said.output.contains("held: mayor"))
+        #expect(said.output.contains("Held: mayor"))
         #expect(said.errors == "0\n")
     }
 

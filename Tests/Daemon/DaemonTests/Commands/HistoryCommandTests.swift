@@ -97,10 +97,10 @@ import Testing
                 2025-11-23 12:00  13:00  mayor    Grace   taken by you
                 2025-11-23 13:00  now    mayor    you     -
 
-                mayor, until 12:00: you saved it as revision 42
+                The lock of mayor ended at 12:00: you saved it as revision 42.
 
                 """)
-        let one = try await ada.command("history", "mayor")
+        let one = try await ada.command("history", "mayor", "--verbose")
         #expect(
             one.output == """
                 FROM              UNTIL  LEARNED           EDITOR  HOW IT ENDED
@@ -108,7 +108,7 @@ import Testing
                 2025-11-23 12:00  13:00  2025-11-23 12:01  Grace   taken by you
                 2025-11-23 13:00  now    2025-11-23 13:00  you     -
 
-                mayor, until 12:00: you saved it as revision 42
+                The lock of mayor ended at 12:00: you saved it as revision 42.
 
                 """)
         #expect(one.status == 0 && one.errors.isEmpty)
@@ -138,8 +138,8 @@ import Testing
                 #expect(nobody.status == 0)
                 #expect(
                     nobody.output.contains(
-                        "Nobody held budget at that time, as far as this machine knows; "
-                            + "your daemon's journal begins on 2025-11-23 11:00"))
+                        "Nobody held budget at that time, as far as this machine knows. "
+                            + "Its history begins on 2025-11-23 11:00"))
             }
         }
         let query = HistoryQuery(article: "budget", at: Timestamp("2025-11-23T12:30:00Z"))

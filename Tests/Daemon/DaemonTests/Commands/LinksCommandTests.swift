@@ -37,10 +37,10 @@ import Testing
             Sample.member(2, "Bo", state: .gone), Sample.member(3, "Cy", version: "0.4.0"),
             Sample.member(1, hears: [Sample.path(2, .unheard), Sample.path(3, .multicast)]),
         ])
-        #expect(lines[1] == "Ada on pc1 (you)  -          multicast  gone")
+        #expect(lines[1] == "Ada on pc1 (you)  -          multicast  offline")
         #expect(lines[2] == "Cy on pc3         unknown    -          unknown")
         #expect(lines.contains("Cy: version 0.4.0 does not report whom it hears."))
-        #expect(lines.contains { $0.hasPrefix("Bo: gone") })
+        #expect(lines.contains { $0.hasPrefix("Bo: offline") })
         #expect(lines.last == "The known paths show no fault.")
     }
 

@@ -15,11 +15,11 @@ import Testing
         try await ada.claim("mayor")
         if hasRemark { await ada.unplug() }
         await ada.world.advance(by: .seconds(6))
-        let rest = try await ada.claim("mayor").text.components(separatedBy: "; ").dropFirst(2)
+        let rest = try await ada.claim("mayor").text.components(separatedBy: ". ").dropFirst(2)
         #expect(rest.isEmpty != hasRemark)
         let script = #"TZ=ODD-5:17 exec "$0" claim mayor"#
         let claimed = try await Command([], home: ada.home.state, script: script).result()
-        let expected = (["by Grace at 2025-11-23 17:17"] + rest).joined(separator: "; ")
+        let expected = (["by Grace at 2025-11-23 17:17"] + rest).joined(separator: ". ")
         #expect(claimed.status == 0 && claimed.output.contains(expected), "\(claimed)")
     }
 }

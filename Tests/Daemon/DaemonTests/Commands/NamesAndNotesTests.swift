@@ -44,6 +44,6 @@ import Vocabulary
         await office.advance(by: .seconds(1))
         #expect((try await office.grace.lock(of: "ferry") != nil) == isQuorum)
         #expect(answer.text.contains("only when there is room") == isQuorum)
-        #expect(answer.text.contains("it is free") != isQuorum)
+        #expect(answer.text.contains("It is free") != isQuorum)
     }
 }

@@ -19,8 +19,8 @@ import Testing
         for _ in 1...2 {
             let kept = try await ada.command("notices", "--keep")
             #expect(kept.status == 0)
-            #expect(kept.output.contains("you lost essay: Grace took over"))
-            #expect(kept.output.contains("you lost poem: Grace took over"))
+            #expect(kept.output.contains("You lost essay: Grace took over"))
+            #expect(kept.output.contains("You lost poem: Grace took over"))
         }
         let shown = try await ada.command("notices", "--json")
         #expect(try shown.decoded([Event].self).map(\.article) == ["essay", "poem"])
@@ -34,7 +34,7 @@ import Testing
         try await ada.perform(.ask, "mayor")
         try await grace.perform(.answer, "mayor") { $0.answer = .decline }
         let shown = try await ada.command("notices")
-        #expect(shown.output.contains("Grace declines"), "\(shown)")
+        #expect(shown.output.contains("Grace declined"), "\(shown)")
         #expect(try await ada.client.notices().isEmpty)
     }
 
@@ -52,7 +52,7 @@ import Testing
         var text = ""
         try await eventually("both are printed", within: .generous) {
             text += try terminal.read() + String(contentsOfFile: path, encoding: .utf8)
-            return text.contains("you lost essay") && text.contains("you lost poem")
+            return text.contains("You lost essay") && text.contains("You lost poem")
         }
         command.interrupt()
         #expect(try await watched.status == 0)

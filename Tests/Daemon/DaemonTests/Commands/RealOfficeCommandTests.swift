@@ -55,7 +55,11 @@ import Testing
             let command = Command(words, home: ada.home.state, output: terminal.user)
             _ = try await ada.request { _ in try await command.result() }
             let shown = terminal.read().replacing(/\e\[\d*m/, with: "")
-            let widths = shown.split(whereSeparator: \.isNewline).map { line in
+            // A command is never broken, so that it can be copied.
+            let lines = shown.split(whereSeparator: \.isNewline).filter {
+                !$0.contains("  byline ")
+            }
+            let widths = lines.map { line in
                 line.count + line.unicodeScalars.count { $0.value >= 0x3000 }
             }
             #expect(widths.max() ?? 0 <= columns, "\(shown)")

@@ -46,7 +46,7 @@ import Testing
     @Test func `--all releases or gives every held article`() async throws {
         let (ada, _) = try await TestOffice.pair()
         for (words, line) in [
-            (["release", "--all"], "You released budget; it is free.\n"),
+            (["release", "--all"], "You released budget. It is free.\n"),
             (["give", "--all", "Grace"], "You gave budget to Grace.\n"),
         ] {
             for article in ["budget", "essay"] {
@@ -70,7 +70,7 @@ import Testing
         for article in articles { try await ada.claim(article) }
         let done = try await ada.command("release", "--all")
         #expect(done.status == 0)
-        #expect(done.output == articles.map { "You released \($0); it is free.\n" }.joined())
+        #expect(done.output == articles.map { "You released \($0). It is free.\n" }.joined())
     }
 
     @Test(

@@ -77,7 +77,7 @@ import Testing
         #expect(other.status == 0)
         #expect(
             other.errors == "byline: warning: Grace saved revision 42 of budget, "
-                + "but you have 41; fetch the latest revision before you edit\n")
+                + "but you have 41. Fetch the latest revision before you edit\n")
         let json = try await ada.command("claim", "budget", "--revision", "41", "--json")
         let answer = try json.decoded(LockAnswer.self)
         #expect(answer.warning != nil && answer.lock?.lastRevision?.revision == "42")

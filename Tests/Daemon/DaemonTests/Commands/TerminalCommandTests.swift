@@ -63,13 +63,13 @@ import Testing
         try await ada.lose("essay", to: grace)
         try await eventually("it shows what changed", within: .generous) {
             text += terminal.read()
-            return text.contains("budget") && text.contains("you lost essay")
+            return text.contains("budget") && text.contains("You lost essay")
         }
         command.interrupt()
         #expect(try await watched.status == 0)
         text += terminal.read()
         let left = try #require(text.split(separator: "\u{1B}[?1049l").last)
-        #expect(left.contains("you lost essay"))
+        #expect(left.contains("You lost essay"))
     }
 
     @Test(.timed)
@@ -90,7 +90,7 @@ import Testing
         try await eventually("Ada knows of it") { try await ada.client.lock(of: "mayor") != nil }
         let text = try await ada.command().output
         #expect(text.contains(/Example\n\d\d:\d\d: Grace would like budget/), "\(text)")
-        #expect(text.contains(/\d\d:\d\d: you lost essay: Grace.* took over/), "\(text)")
+        #expect(text.contains(/\d\d:\d\d: You lost essay: Grace.* took over/), "\(text)")
         #expect(text.contains(/mayor +Grace/) && text.contains(/budget +you/))
         #expect(text.contains("\n\nGrace  active\n\nARTICLE"), "\(text)")
         #expect(text.contains(/\d: the agent linter of Grace would like ferry/), "\(text)")

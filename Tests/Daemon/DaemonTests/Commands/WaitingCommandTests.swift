@@ -114,7 +114,7 @@ import Vocabulary
         try await leaving.prints("in line")
         try await ada.perform(.unwait, "mayor")
         let left = try await leaving.result()
-        #expect(left.status == 3 && left.errors.contains("you left the line"), "\(left)")
+        #expect(left.status == 3 && left.errors.contains("you are no longer waiting"), "\(left)")
 
         let request = try await ada.serve { server in
             let waiting = ada.spawn("claim", "mayor", "--wait", at: server)
@@ -140,7 +140,7 @@ import Vocabulary
         try await declined.prints("number 1 in line")
         try await grace.perform(.answer, "mayor") { $0.answer = .decline }
         let no = try await declined.result()
-        #expect(no.status == 3 && no.errors.contains("Grace declines"), "\(no)")
+        #expect(no.status == 3 && no.errors.contains("Grace declined"), "\(no)")
 
         let waiting = ada.spawn("ask", "mayor", "--wait")
         try await waiting.prints("number 1 in line")

@@ -56,7 +56,7 @@ import Testing
         if let words = words[command] { try await office.grace.byline(words) }
         await office.watch(grace, for: .seconds(20))
         try await run("echo One. Grace replies. > story.md")
-        #expect(grace.alerts.map { $0.text.contains("Byline has kept that text") } == [true])
+        #expect(grace.alerts.map { $0.text.contains("Byline has kept that version") } == [true])
         #expect(kept(on: grace).contains { $0.hasSuffix(Self.adas) })
     }
 

@@ -78,7 +78,7 @@ import Testing
         #expect(ada.events(.asked).count == 1)
         try await grace.restart(isCrash: true)
         try await grace.byline(
-            "notices", saying: "Ada declines to hand over story, \"not now\"")
+            "notices", saying: "Ada declined your request for story, saying \"not now\"")
         #expect(try await grace.notices.isEmpty)
     }
 
@@ -92,7 +92,7 @@ import Testing
         }
         try await ada.release("story")
         try await grace.start()
-        let text = "your request for story expired; you are no longer in line; it is free now"
+        let text = "your request for story expired. You are no longer in line. It is free now"
         try await office.advance(until: "the notice describes the present", within: .seconds(10)) {
             try await grace.notices.map(\.text) == [text]
         }
@@ -102,7 +102,7 @@ import Testing
     @Test func `each misuse of ask and answer has its exit status and an explanation`() async throws
     {
         try await ada.byline("ask story", exits: 3, saying: "no need to ask")
-        try await ada.byline("ask essay", exits: 3, saying: "essay is free; claim it")
+        try await ada.byline("ask essay", exits: 3, saying: "nobody holds essay. You can claim it")
         try await ada.byline("ask story --within 2d", exits: 64, saying: "86400")
         try await ada.byline(
             "answer story --decline", exits: 3, saying: "nobody is asking you for story")

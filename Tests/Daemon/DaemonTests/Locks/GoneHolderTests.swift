@@ -33,12 +33,12 @@ import Testing
         await office.advance(by: .seconds(5))
         let refused = try await ada.command("claim", "ferry")
         #expect(refused.status == 3 && !refused.errors.contains("ask"), "\(refused)")
-        #expect(refused.errors.contains("holds ferry, but is gone; anyone may claim it in 10 s"))
+        #expect(refused.errors.contains("holds ferry, but is offline. Anyone may claim it in 10 s"))
         let message = refused.errors.prefix { $0 != "\n" }
         for name in ["Grace", "ferry"] { #expect(message.ranges(of: name).count == 1) }
         let editorText = try await ada.claim("ferry").editorText ?? ""
-        #expect(editorText.contains("but is gone. Anyone may claim it in 10 s."))
-        try await ada.byline("why ferry", saying: "is gone; anyone may claim it in 10 s")
+        #expect(editorText.contains("but is offline. Anyone may claim it in 10 s."))
+        try await ada.byline("why ferry", saying: "is offline. Anyone may claim it in 10 s")
         await office.advance(by: .seconds(9))
         #expect(try await ada.claim("ferry").outcome == .refused)
         await office.advance(by: .milliseconds(1_200))
@@ -49,10 +49,11 @@ import Testing
         async throws
     {
         try await crash()
-        let asked = try await ada.byline("ask ferry", saying: "is gone; it passes to you in 15 s")
+        let asked = try await ada.byline(
+            "ask ferry", saying: "is offline. It passes to you in 15 s")
         #expect(!asked.contains("to answer"))
         let refused = try await linus.claim("ferry").text
-        #expect(refused.contains("it passes to Ada, who is next in line, in 15 s"))
+        #expect(refused.contains("It passes to Ada, who is next in line, in 15 s"))
         try await office.agree(that: "Ada", holds: "ferry", within: .seconds(17))
     }
 
@@ -72,7 +73,7 @@ import Testing
         for _ in ["before the lock is orphaned", "and after"] {
             let answer = try await ada.claim("Articles/ferry.md")
             #expect(answer.outcome == .refused && answer.lock?.changes?.state == .possiblyUnsaved)
-            #expect(answer.editorText?.contains("Only a take-over gets it") == true)
+            #expect(answer.editorText?.contains("take the article over without them") == true)
             await office.advance(by: .seconds(20))
         }
     }
@@ -82,10 +83,11 @@ import Testing
         try await crash()
         for _ in ["before the lock is orphaned", "and after"] {
             for answer in [try await ada.claim("ferry"), try await ada.perform(.ask, "ferry")] {
-                #expect(answer.text.contains("Grace has unsaved changes in ferry on host-2"))
-                #expect(answer.editorText?.contains("Only a take-over gets it") == true)
+                #expect(answer.text.contains("Grace has unsaved changes in ferry (on host-2"))
+                #expect(answer.editorText?.contains("take the article over without them") == true)
             }
-            try await ada.byline("why ferry", saying: "is gone; only a take-over gets it")
+            try await ada.byline(
+                "why ferry", saying: "unsaved changes. You can wait, or take it over")
             await office.advance(by: .seconds(20))
         }
     }
@@ -96,7 +98,7 @@ import Testing
         try await office.advance(until: "she is alone") {
             try await ada.status.connectivity == .alone
         }
-        try await ada.byline("why ferry", saying: "is alone, so that is only what it last knew")
+        try await ada.byline("why ferry", saying: "alone in the office, so that may have changed")
     }
 
     @Test func `the events unverified and verified name the holder of a colleague's lock`()
@@ -105,7 +107,7 @@ import Testing
         let lock = try await ada.lock(of: "ferry")
         for name in [EventName.unverified, .verified] {
             let text = Event.change(name, of: "ferry", lock: lock).text
-            #expect(text.hasSuffix("Grace on host-2 holds it"))
+            #expect(text.contains(/that Grace on host-2 (still )?holds ferry/))
         }
     }
 }

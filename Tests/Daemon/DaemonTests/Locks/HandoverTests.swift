@@ -35,9 +35,9 @@ import Vocabulary
         let wait = try await TestWait(linus, for: "story")
         await ada.suspend(isAnnounced: false)
         await office.advance(by: .seconds(22))
-        try await grace.byline("locks", saying: "orphaned")
+        try await grace.byline("locks", saying: "unsaved, offline")
         try await grace.byline(
-            "claim story", exits: 3, saying: "has unsaved changes in story on host-1 since")
+            "claim story", exits: 3, saying: "has unsaved changes in story (on host-1, since")
         #expect(try await wait.says("has unsaved changes in story"))
         try await grace.byline("take story --yes", saying: "remain on host-1")
         try await grace.byline("saved story --revision 9")

@@ -56,22 +56,23 @@ import Testing
     @Test func `each misuse of the line has its exit status and an explanation`() async throws {
         try await ada.byline("claim story --wait", saying: "You hold story")
         try await ada.byline("claim --wait soon story", exits: 64, saying: "a duration such as")
-        try await ada.byline("unwait story", exits: 3, saying: "not in line for story; you hold it")
-        try await ada.byline("unwait essay", exits: 3, saying: "see `byline claim --wait`")
-        try await ada.byline("release essay", exits: 3, saying: "essay is free")
+        try await ada.byline(
+            "unwait story", exits: 3, saying: "you hold story, so you are not in line for it")
+        try await ada.byline("unwait essay", exits: 3, saying: "byline claim essay --wait")
+        try await ada.byline("release essay", exits: 3, saying: "nobody holds essay")
         for command in ["give story Linus", "release story"] {
             try await grace.byline(command, exits: 3, saying: "Ada holds story, not you")
         }
     }
 
     @Test func `each misuse of give has its exit status and an explanation`() async throws {
-        try await ada.byline("give story Ada", exits: 3, saying: "name someone else")
+        try await ada.byline("give story Ada", exits: 3, saying: "Name someone else")
         try await ada.byline("give story Eve", exits: 1, saying: "Grace, Linus")
-        try await ada.byline("give essay Grace", exits: 3, saying: "essay is free")
+        try await ada.byline("give essay Grace", exits: 3, saying: "nobody holds essay")
         try await ada.byline("give story", exits: 64, saying: "an article and a recipient")
         await linus.stop()
         #expect(try await ada.sees(linus) == .gone)
-        try await ada.byline("give story Linus", exits: 3, saying: "not here")
+        try await ada.byline("give story Linus", exits: 3, saying: "Linus is offline")
         #expect(try await grace.holder(of: "story") == "Ada")
     }
 }

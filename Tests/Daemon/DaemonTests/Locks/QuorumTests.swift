@@ -39,7 +39,7 @@ import Vocabulary
         #expect(lock.state == .pending && lock.missing?.count == 1)
         #expect(lock.missing?.members.map(\.editor) == ["Grace", "Linus"])
         #expect(try await ada.status.pending == ["story"])
-        try await ada.byline("status", saying: "is waiting for 1 more acknowledgement")
+        try await ada.byline("status", saying: "is waiting for 1 more confirmation")
         try await ada.byline("locks", saying: "pending", "needs 1 more from")
         #expect(try await ada.presence(of: ada)?.editing == [])
         #expect(try await ada.release("story").outcome == .released)

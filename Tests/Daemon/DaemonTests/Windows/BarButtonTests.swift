@@ -59,7 +59,7 @@ import Testing
             window.editor.execute(button)
             switch (title, situation) {
             case ("Ask", _): try await window.bar(with: "You asked for it")
-            case ("Wait", _): try await window.bar(with: "Leave the line")
+            case ("Wait", _): try await window.bar(with: "Stop waiting")
             case (_, .minority):
                 let bar = try await window.bar(with: "no time to save")
                 #expect(bar.actions.map(\.title) == ["Withdraw"])
@@ -83,7 +83,7 @@ import Testing
         var plain = try await window.button("Take over anyway")
         plain.arguments.removeLast()
         window.editor.execute(plain)
-        try await window.editor.receive(Shown.self) { $0.message.contains("cannot be reached") }
+        try await window.editor.receive(Shown.self) { $0.message.contains("may still hold") }
         #expect(try await window.office.ada.holder(of: Situation.article) == "Grace")
         window.editor.execute(plain)
         try await window.awaitOwnLock()

@@ -100,7 +100,7 @@ import Testing
         _ = try await open(on: office.ada)
         await office.grace.shutDown()
         await office.advance(by: .seconds(3))
-        #expect(try await shown(on: office.ada)?.body.contains("is gone") == true)
+        #expect(try await shown(on: office.ada)?.body.contains("is offline") == true)
         await office.advance(by: .seconds(20))
         #expect(try await shown(on: office.ada) == nil)
     }

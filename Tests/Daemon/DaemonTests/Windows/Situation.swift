@@ -18,10 +18,10 @@ enum Situation: String, CaseIterable {
     /// What every window must say, and the buttons that it must offer if it has room. Nil if no
     /// window shows the lock.
     var row: (words: [String], buttons: [String])? {
-        let unreachable = ["cannot be reached, and may still be editing"]
+        let unreachable = ["offline", "may still be editing"]
         return switch self {
         case .allIsWell: ([], ["Ask", "Wait", "Take over"])
-        case .crashed: (["is gone"], ["Wait", "Take over"])
+        case .crashed: (["is offline"], ["Wait", "Take over"])
         case .shutDownUnsaved: (["is offline", "unsaved changes"], ["Wait", "Take over"])
         case .orphaned: nil
         case .firstIn, .cutOff, .minority: (unreachable, ["Wait", "Take over anyway"])

@@ -31,7 +31,8 @@ struct ConflictsCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard rival.text == nil || resolved != nil else {
-            throw ValidationError("--text names the text to end; add --resolved FILE")
+            throw ValidationError(
+                "--text names the version whose conflict to end; add --resolved FILE")
         }
     }
 
@@ -55,14 +56,14 @@ struct ConflictsCommand: AsyncParsableCommand {
         let overwrites = await DaemonClient(socketPath: home.socket).openAlerts().filter { alert in
             alert.name == .fileChanged && !conflicts.contains { $0.article == alert.article }
         }
-        try Output.lines(overwrites.map { Hints.text($0).asSentence })
+        try Output.lines(overwrites.flatMap(\.lines))
         guard !conflicts.isEmpty else {
             return try Output.lines(
                 overwrites.isEmpty ? ["This machine knows of no conflict."] : [])
         }
         try Output.lines(
             conflicts.flatMap(Self.lines)
-                + ["To resolve a text: `byline merge FILE` or `byline compare FILE`."])
+                + ["To resolve a conflict, run `byline merge FILE` or `byline compare FILE`."])
     }
 
     private static func lines(of conflict: LocalConflict) -> [String] {

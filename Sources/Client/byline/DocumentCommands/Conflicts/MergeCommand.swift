@@ -52,7 +52,7 @@ struct MergeCommand: AsyncParsableCommand {
         let result = try await conflict.merge(other, ifStill: revision, hasColours: hasColours) {
             proposal in
             guard !daemon.json else { return }
-            let position = conflict.view.position(of: other).map { "Text \($0)\n\n" }
+            let position = conflict.view.position(of: other).map { "Version \($0)\n\n" }
             try Output.write((position ?? "") + proposal.preview)
             if proposal.report.mergeable, !consent.yes {
                 try consent.confirm("\(conflict.article) will have this text")

@@ -90,7 +90,7 @@ struct FolderWatchCommand: AsyncParsableCommand {
         } while .now < end
         throw Failure(
             .other,
-            "a folder watcher is already running for this home; see `byline folder list`")
+            "a folder watcher is already running for this data directory; see `byline folder list`")
     }
 
     /// Starts a shell that removes the planted markers if this process is killed.

@@ -61,8 +61,8 @@ struct VersionsCommand: AsyncParsableCommand {
 
     private static func explain(_ version: VersionStore.Version) -> String {
         guard let author = version.author else { return explain(version.reason) }
-        if version.merged == true { return "\(author) merged two texts into it" }
-        return (version.own == true ? "your text" : "the text of \(author)")
+        if version.merged == true { return "\(author) merged two versions into it" }
+        return (version.own == true ? "your version" : "the version of \(author)")
             + " in a conflict"
     }
 
@@ -73,7 +73,7 @@ struct VersionsCommand: AsyncParsableCommand {
         case .replaced: "it was overwritten or deleted"
         case .unsaved: "you had not saved it"
         case .written: "it was saved in this folder"
-        case .conflicting: "it overwrote the holder's text"
+        case .conflicting: "it overwrote the holder's version"
         }
     }
 }

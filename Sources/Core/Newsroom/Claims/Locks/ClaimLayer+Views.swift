@@ -124,6 +124,17 @@ extension ClaimLayer {
                 && linkedDevices(by: one).contains(other) && linkedDevices(by: other).contains(one)
     }
 
+    /// Returns a member and all machines that are linked with it, directly or not.
+    public func machines(ofEditorAt member: MemberID) -> Set<MemberID> {
+        var found: Set<MemberID> = []
+        var open = [member]
+        while let next = open.popLast() {
+            guard found.insert(next).inserted else { continue }
+            open += linkedDevices(by: next).filter { isSameEditor(next, $0) }
+        }
+        return found
+    }
+
     /// Returns the members that a member lists as its editor's other devices.
     public func linkedDevices(by member: MemberID) -> [MemberID] {
         guard case .devices(let devices) = log.replica.entry(member, .devices)?.payload.body else {

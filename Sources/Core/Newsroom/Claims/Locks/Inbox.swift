@@ -156,6 +156,9 @@ extension ClaimLayer {
             }
         }
         if isRequest { out.answer(.seen(seen.map(\.id)), barrier: .onAllWrites) }
-        if !seen.isEmpty { out.add(.notify(.seen(seen.map(\.id))), barrier: .onAllWrites) }
+        guard !seen.isEmpty else { return }
+        // Later events wait behind this one, so it waits for the disk only if it must.
+        let isStored = isRequest || seen.contains { $0.seenRecord != nil }
+        out.add(.notify(.seen(seen.map(\.id))), barrier: isStored ? .onAllWrites : .onNothing)
     }
 }

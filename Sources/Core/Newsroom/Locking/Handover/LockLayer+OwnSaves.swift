@@ -16,7 +16,7 @@ extension LockLayer {
             return out.answer(lock.map { .refused($0, .heldByOther) } ?? .free)
         }
         guard report.claim ?? mine.id == mine.id else { return out.answer(.superseded) }
-        endGiftNotice(about: article, &out)
+        endArrivalNotice(about: article, &out)
         let before = mine
         if let name = report.revision, name != claims.lastRevision(of: article)?.name {
             guard !isOvertaken(report, of: article) else { return out.answer(.saved(mine)) }

@@ -1,20 +1,9 @@
 public import Replication
 
 extension LockLayer {
-    public func away(of other: MemberID) -> Away? { log.replica.status(of: other).away }
-
     /// Returns the names of the folders that a member watches.
     public func folders(of other: MemberID) -> [Text] {
         log.replica.status(of: other).folders ?? []
-    }
-
-    /// Sets or clears this editor's away note.
-    package mutating func setAway(_ note: Text?, _ out: inout Outbox) {
-        let away = note.map { Away(note: $0, since: now.wall) }
-        guard away != ownAway else { return }
-        ownAway = away
-        out.write([.away(away)])
-        publishStatus(&out)
     }
 
     package mutating func setFolders(_ names: [Text], of session: SessionID?, _ out: inout Outbox) {

@@ -166,8 +166,10 @@ extension LockLayer {
     /// Follows a member's new status: its folders, its away note and its yield requests.
     mutating func indexStatus(of other: MemberID, _ out: inout Outbox) {
         mayFoldersHaveChanged = true
-        // The away note decides the member's place in line.
-        for (article, line) in waitQueue.lines where line[other] != nil {  // order-free: a set
+        // The away note decides the place in line of all of that editor's machines.
+        let machines = claims.machines(ofEditorAt: other)
+        // order-free: a set
+        for (article, line) in waitQueue.lines where line.keys.contains(where: machines.contains) {
             out.touched.insert(article)
         }
         if other == member || log.replica.status(of: other).yieldRequests.isEmpty {

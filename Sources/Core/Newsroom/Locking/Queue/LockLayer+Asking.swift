@@ -58,6 +58,7 @@ extension LockLayer {
             case .answer(let answer) = answerBody, answer.ask == ask.lamport
         else { return }
         let heard = ReceivedAnswer(answer: answer, by: holder, at: now.wall)
+        notePromise(answer.word, to: own.entry)
         if answer.isRefusal { own.removeWaiters(where: \.isOnlyAsking) }
         if case .later(let delay) = answer.word {
             let end = now.wall.deadline(after: delay).deadline(after: NewsroomLimits.laterGrace)
@@ -116,6 +117,7 @@ extension LockLayer {
             message: message)
         log.publish([write(answer, &out)], &out)
         waitQueue.recordAnswer(answer)
+        notePromise(word, to: waitRequest)
         out.write([.ownAnswer(answer)])
         if word == .busy { noticeMissedRequest(waitRequest, ask, &out) }
     }

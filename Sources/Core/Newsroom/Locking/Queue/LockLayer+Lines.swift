@@ -244,6 +244,7 @@ extension LockLayer {
         if wait.map({ isFulfilled($0.entry) }) ?? false
             || claims.lockTable.lock(of: article)?.member == member
         {
+            noticeTurn(for: article)
             return forgetWait(for: article, &out)
         }
         guard let vacancy = waitQueue.vacancies[article], vacancy.since <= moment else { return }
@@ -280,6 +281,7 @@ extension LockLayer {
         }
         countGift(article)
         if let wait = waitQueue.waits[article], isFulfilled(wait.entry) {
+            noticeTurn(for: article)
             forgetWait(for: article, &out)
         }
     }

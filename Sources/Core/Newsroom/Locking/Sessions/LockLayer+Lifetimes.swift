@@ -33,7 +33,7 @@ extension LockLayer {
     /// Applies another request to this member's claim. If it has a session, editing moves there,
     /// and the previous session is notified.
     mutating func open(_ article: ArticleID, for details: ClaimDetails, _ out: inout Outbox) {
-        if details.lifetime == .whileOpen { endGiftNotice(about: article, &out) }
+        if details.lifetime == .whileOpen { endArrivalNotice(about: article, &out) }
         if details.lifetime == .untilReleased, details.agent == nil { passToUser(article, &out) }
         if details.reserves { reserve(article, &out) }
         guard let mine = claims.lockTable.claim(of: article, by: member) else { return }

@@ -1,5 +1,5 @@
 /// Whether this node can know who holds an article, and therefore whether it may permit saves. See
-/// WorkingAlone.md.
+/// Connectivity.md.
 public enum ConnectivityState: Hashable, Sendable {
     /// A peer, or a majority under the policy `quorum`, has recently shown that it hears this node,
     /// and the node has synced since.

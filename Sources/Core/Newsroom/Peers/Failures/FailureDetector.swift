@@ -88,7 +88,7 @@ public struct FailureDetector: Hashable, Sendable {
     }
 
     /// A member that is gone stays gone, because the beacon may be a replay. Its grace period
-    /// begins anew, because it may also be working behind a cut that has healed in one direction.
+    /// restarts, because it may also be working behind a partition that has healed one way.
     mutating func recordUnprovenBeacon(of other: MemberID, at heard: Moment, _ roster: Roster) {
         watch.update(other) { peer in
             peer.unprovenAt = max(peer.unprovenAt, heard)

@@ -17,7 +17,7 @@ public struct Peer: Hashable, Sendable {
     /// A newer instance that is known only from beacons, which could be replays.
     public internal(set) var unproven: Instance?
     /// When such a beacon last arrived, other than a goodbye. The member is probably running, but
-    /// cannot hear this node. It only postpones the moment at which the member is declared gone.
+    /// cannot hear this node. Its timeouts start again, and this node does not count as alone.
     var unprovenAt = Moment.distantPast
     /// The highest beacon counter received from `instance`; 0 before the first.
     public internal(set) var counter: UInt64 = 0

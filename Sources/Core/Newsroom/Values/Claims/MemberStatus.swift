@@ -1,12 +1,13 @@
 public import Replication
 
+/// The last change of the away note on one machine.
 public struct Away: Hashable, Sendable, Codable {
-    /// The note, such as "lunch, back at 14:00".
-    public let note: Text
-    /// When she wrote it, by her wall clock.
+    /// The note, such as "lunch, back at 14:00"; nil if the user has cleared it.
+    public let note: Text?
+    /// When the user wrote or cleared it, by that machine's wall clock.
     public let since: WallTime
 
-    public init(note: Text, since: WallTime) {
+    public init(note: Text?, since: WallTime) {
         self.note = note
         self.since = since
     }

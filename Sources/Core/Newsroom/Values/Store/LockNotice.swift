@@ -5,11 +5,13 @@ public struct LockNotice: Hashable, Sendable {
     public enum Kind: Hashable, Sendable {
         /// The colleague handed the article over without being asked, and left no note.
         case gift
+        /// The user asked or waited for the article, and it arrived while no program was waiting.
+        case turn(giver: MemberID?)
         /// The colleague asked for the article, and this daemon answered that its user is busy.
         case missedRequest(message: Text?)
     }
 
-    /// The id of the colleague's last claim, or of the colleague's request.
+    /// The id of the colleague's last claim, or of the colleague's request. A turn has its own.
     public let id: StampID
     public let article: ArticleID
     public let kind: Kind
@@ -23,5 +25,8 @@ public struct LockNotice: Hashable, Sendable {
     }
 
     /// The colleague who gave the article, or asked for it.
-    public var colleague: MemberID { id.member }
+    public var colleague: MemberID? { if case .turn(let giver) = kind { giver } else { id.member } }
+
+    /// Whether it says that the article has arrived.
+    public var isArrival: Bool { if case .missedRequest = kind { false } else { true } }
 }

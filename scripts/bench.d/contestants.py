@@ -1,13 +1,23 @@
 """What carries a claim to colleagues: Byline, and what a newsroom could run instead."""
 
 import http.client
+import os
 import socket
 import ssl
 import time
 from subprocess import Popen, run
 
 import rpc
-from newsroom import begin, found, inside, on, wait
+from newsroom import ROOT, begin, found, inside, on, wait
+
+
+def certificate(number: int, name: str) -> str:
+    """Writes a key and its self-signed certificate into one file of a host, and returns the path."""
+    pem = on(number, "printenv", "XDG_STATE_HOME") + f"/{name}.pem"
+    # Zenoh refuses a peer whose certificate is an authority's.
+    run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", f"/CN={name}",
+         "-addext", "basicConstraints=CA:FALSE", "-keyout", pem, "-out", pem], check=True, capture_output=True)
+    return pem
 
 
 class Contestant:
@@ -115,9 +125,7 @@ class Redis(Contestant):
 
     def start(self, hosts: int) -> list[Popen]:
         self.server = hosts + 1
-        pem = on(self.server, "printenv", "XDG_STATE_HOME") + "/redis.pem"
-        run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=redis",
-             "-keyout", pem, "-out", pem], check=True, capture_output=True)
+        pem = certificate(self.server, "redis")
         self.tls = ssl.create_default_context(cafile=pem)
         process = begin(self.server, "redis-server", "--protected-mode", "no", "--save", "", "--port", "0",
                         "--tls-port", str(self.port), "--tls-cert-file", pem, "--tls-key-file", pem,
@@ -143,6 +151,36 @@ class Redis(Contestant):
 
     def release(self, name: bytes) -> bytes:
         return self.request(name, self.RELEASE)
+
+
+class Zenoh(Contestant):
+    """A peer on each editor's machine, which is asked through Unix sockets as a daemon is. It has no locks."""
+
+    name = "Zenoh"
+    answer = b"published"
+    REQUIREMENT = "eclipse-zenoh==1.10.2"
+    ENVIRONMENT = f"{ROOT}/.build/zenoh"
+
+    def start(self, hosts: int) -> list[Popen]:
+        pem = certificate(1, "zenoh")
+        self.directories = {number: on(number, "printenv", "XDG_STATE_HOME") for number in range(1, hosts + 1)}
+        peers = [begin(number, f"{self.ENVIRONMENT}/bin/python", f"{ROOT}/scripts/bench.d/zenoh_peer.py",
+                       f"10.77.0.{number}", str(hosts - 1), pem, directory)
+                 for number, directory in self.directories.items()]
+        wait("Zenoh's peers all have TLS links to each other",
+             lambda: all(os.path.exists(f"{directory}/claims") for directory in self.directories.values()))
+        return peers
+
+    def connect(self, number: int, name: str = "claims") -> socket.socket:
+        connection = socket.socket(socket.AF_UNIX)
+        wait("Zenoh answers", lambda: connection.connect_ex(f"{self.directories[number]}/{name}") == 0)
+        return connection
+
+    def subscriber(self, number: int) -> socket.socket:
+        return self.connect(number, "events")
+
+    def request(self, name: bytes) -> bytes:
+        return name + b"\n"
 
 
 class Serf(Contestant):

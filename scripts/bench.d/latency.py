@@ -1,4 +1,4 @@
-"""How soon a colleague learns of a claim, beside Redis in the same run."""
+"""How soon a colleague learns of a claim, beside Redis and Zenoh in the same run."""
 
 import argparse
 import importlib
@@ -6,6 +6,8 @@ import os
 import statistics
 import time
 from typing import Any
+
+from processor import processor_seconds
 
 # These modules have no type annotations.
 contestants: Any = importlib.import_module("contestants")
@@ -25,6 +27,16 @@ def pin(processes: list[Any]) -> None:
             os.sched_setaffinity(int(task), {core})
 
 
+def run_claims(runner: Any, processes: list[Any], claims: int) -> tuple[float, float]:
+    """Returns the median time until all know, and the processor time of all processes per claim, in ms."""
+    def spent() -> float:
+        return sum(processor_seconds(process.pid) for process in processes)
+
+    before = spent()
+    times = runner.run(claims, PAUSE_S)
+    return 1000 * statistics.median(known for _, known in times), 1000 * (spent() - before) / claims
+
+
 def measure(contestant: Any, hosts: int, claims: int) -> tuple[float, float]:
     """Returns the median time until all know, and the processor time per claim and process, in ms."""
     # The last host is for a server.
@@ -36,10 +48,8 @@ def measure(contestant: Any, hosts: int, claims: int) -> tuple[float, float]:
         pin(processes)
         runner = race.Race(contestant, hosts)
         runner.run(2 * hosts, PAUSE_S)
-        before = newsroom.cpu_seconds(processes)
-        times = runner.run(claims, PAUSE_S)
-        spent = newsroom.cpu_seconds(processes) - before
-        return 1000 * statistics.median(known for _, known in times), 1000 * spent / claims / len(processes)
+        median, spent = run_claims(runner, processes, claims)
+        return median, spent / len(processes)
     finally:
         newsroom.lab("down")
 
@@ -47,6 +57,9 @@ def measure(contestant: Any, hosts: int, claims: int) -> tuple[float, float]:
 def bench(chosen: argparse.Namespace) -> None:
     for hosts in sorted({2, chosen.hosts}):
         byline, processor = measure(contestants.Byline(), hosts, chosen.claims)
-        redis, _ = measure(contestants.Redis(), hosts, chosen.claims)
-        print(f"{hosts} hosts: Byline {byline:.2f} ms; Redis {redis:.2f} ms, {byline / redis:.1f} times; "
+        print(f"{hosts} hosts: Byline {byline:.2f} ms; "
               f"{processor:.2f} ms of processor time per claim and daemon", flush=True)
+        for rival in (contestants.Redis(), *([] if "zenoh" in chosen.without else [contestants.Zenoh()])):
+            median, processor = measure(rival, hosts, chosen.claims)
+            print(f"  {rival.name} {median:.2f} ms, Byline takes {byline / median:.1f} times that; "
+                  f"{processor:.2f} ms of processor time per claim and process", flush=True)

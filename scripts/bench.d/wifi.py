@@ -1,4 +1,4 @@
-"""Byline, Redis, etcd and Serf on a cable and behind the lab's access point."""
+"""Byline, Redis, Zenoh, etcd and Serf on a cable and behind the lab's access point."""
 
 import argparse
 import importlib
@@ -10,7 +10,7 @@ from typing import Any
 
 import unicast
 from idle import SETTLE_S
-from latency import PAUSE_S
+from latency import PAUSE_S, run_claims
 
 # These modules have no type annotations.
 contestants: Any = importlib.import_module("contestants")
@@ -28,14 +28,13 @@ def phases(count: int, period: float) -> list[float]:
     return random.sample([period * (index + 0.5) / count for index in range(count)], count)
 
 
-def time_writes(contestant: Any, chosen: argparse.Namespace) -> Figures:
+def time_writes(runner: Any, chosen: argparse.Namespace) -> Figures:
     """Returns the percentiles of claims and releases in ms, and how many writes timed out."""
     period = chosen.dtim / 1000
-    runner = race.Race(contestant, chosen.hosts)
     runner.run(2 * chosen.hosts, PAUSE_S)
     runner.lost = 0
     writes = {"claim": runner.claim}
-    if contestant.release:
+    if runner.contestant.release:
         writes["release"] = runner.release
     offsets = {kind: phases(chosen.claims, period) for kind in writes}
     times: dict[str, list[float]] = {kind: [] for kind in writes}
@@ -66,7 +65,12 @@ def measure(contestant: Any, chosen: argparse.Namespace, loss: int | None, cable
         meter = unicast.Meter(chosen.hosts) if chosen.idle and contestant.name == "Byline" else None
         if meter:
             row["idleFrames"] = meter.rate(chosen.idle)
-        row |= time_writes(contestant, chosen)
+        runner = race.Race(contestant, chosen.hosts)
+        row |= time_writes(runner, chosen)
+        # These claims are separate, because the ones above alternate with releases and long pauses.
+        _, row["processorMilliseconds"] = run_claims(runner, processes, chosen.claims)
+        # Closes the connections, so that the recovery is that of idle daemons.
+        del runner
         # Last, because a loss changes the paths that writes take.
         if meter and loss == 0:
             time.sleep(SETTLE_S)
@@ -86,6 +90,7 @@ def show_latency(network: str, row: Figures, redis: Figures) -> None:
             continue
         cells.append(" / ".join(f"{value:.1f}" for value in row[kind].values()))
         cells.append(" / ".join(f"{value / redis[kind][part]:.1f}" for part, value in row[kind].items()))
+    cells.append(f"{row['processorMilliseconds']:.1f}")
     print(f"| {' | '.join(cells)} |", flush=True)
 
 
@@ -103,18 +108,20 @@ def show_traffic(rows: dict[str, Figures], cable: Figures) -> None:
 def bench(chosen: argparse.Namespace) -> None:
     print(f"{chosen.hosts} hosts on a machine of {os.cpu_count()} CPUs, DTIM period {chosen.dtim} ms, "
           f"{chosen.claims} claims; until the last colleague knows, p50 / p95\n")
-    print("| Network | | Claim, ms | Ratio to Redis | Release, ms | Ratio to Redis |")
-    print("|---|---|---|---|---|---|")
+    print("| Network | | Claim, ms | Ratio to Redis | Release, ms | Ratio to Redis "
+          "| Processor time of all hosts for a claim, ms |")
+    print("|---|---|---|---|---|---|---|")
     networks = []
     advisory: dict[str, Figures] = {}
     for loss in (None, *chosen.loss):
         name = "cable" if loss is None else f"Wi-Fi, {loss} % loss"
-        entrants = {"redis": contestants.Redis(), "advisory": contestants.Byline()}
-        optional = {"quorum": contestants.Byline("quorum"), "etcd": contestants.Etcd(),
-                    "serf": contestants.Serf()}
-        entrants |= {key: contestant for key, contestant in optional.items() if key not in chosen.without}
+        entrants = {"redis": contestants.Redis(), "zenoh": contestants.Zenoh(),
+                    "advisory": contestants.Byline(), "quorum": contestants.Byline("quorum"),
+                    "etcd": contestants.Etcd(), "serf": contestants.Serf()}
         rows = {}
         for key, contestant in entrants.items():
+            if key in chosen.without:
+                continue
             rows[key] = measure(contestant, chosen, loss, advisory.get("cable", {}))
             show_latency(name, rows[key], rows["redis"])
         advisory[name] = rows["advisory"]

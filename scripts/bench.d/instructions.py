@@ -5,17 +5,23 @@ sleep to the next are one turn of a loop, and the functions in them show what th
 """
 
 import argparse
+import functools
 import importlib
 import os
 import re
+import shutil
 import statistics
 import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
+
+import callgrind
+import whole_claim
 
 # This module has no type annotations.
 newsroom: Any = importlib.import_module("newsroom")
@@ -81,32 +87,18 @@ def claim(daemon: Any) -> tuple[float, float]:
     return start, time.time()
 
 
-def stripped(name: str, directory: Path) -> Path:
-    """Valgrind 3.19 gives up on Swift's DWARF 5. The symbols alone name the functions."""
-    built = Path(os.environ["BYLINE_BIN"], name)
-    subprocess.run(["objcopy", "--strip-debug", built, directory / name], check=True)
-    return directory / name
-
-
 def count_who(daemon: Any, directory: Path) -> int:
-    profile = directory / "who"
-    subprocess.run(
-        ["valgrind", "--quiet", "--tool=callgrind", f"--callgrind-out-file={profile}",
-         stripped("byline", directory), "who", "--home", Path(daemon.socket).parent],
-        stdout=subprocess.DEVNULL, check=True)
-    return int(re.findall(r"^totals: (\d+)", profile.read_text(), re.MULTILINE)[0])
+    profile = directory / f"who{callgrind.SUFFIX}"
+    subprocess.run([*callgrind.command("byline", profile), "who", "--home", Path(daemon.socket).parent],
+                   stdout=subprocess.DEVNULL, check=True)
+    return callgrind.total(profile.read_text())
 
 
-def measure(directory: Path) -> dict[str, int]:
+def measure_paths(directory: Path) -> dict[str, int]:
     counted, colleague = newsroom.found(2)
-    counted.process.terminate()
-    counted.process.wait()
-    program = stripped("bylined", directory)
-    counted.process = newsroom.begin(
-        1, "valgrind", "--tool=callgrind", "--separate-threads=yes", "--compress-strings=no",
-        "--dump-line=no", f"--callgrind-out-file={directory}/part",
-        *(f"--dump-before={function}" for function in (SLEEP, DATAGRAM, STREAM)), str(program))
-    newsroom.wait("the daemon runs under callgrind", lambda: counted.present() == 2, limit=300, pause=2)
+    callgrind.restart(
+        counted, directory / "part", "--separate-threads=yes", "--compress-strings=no", "--dump-line=no",
+        *(f"--dump-before={function}" for function in (SLEEP, DATAGRAM, STREAM)))
     time.sleep(IDLE_S / 2)
     idle = (time.time(), time.time() + IDLE_S)
     time.sleep(IDLE_S)
@@ -128,22 +120,35 @@ def measure(directory: Path) -> dict[str, int]:
 
 def recorded(name: str) -> int | None:
     """Returns the count in the manual's table, which is in thousands."""
-    row = re.search(rf"^\| {name} \| ([\d,]+) \|", RECORD.read_text(), re.MULTILINE)
+    row = re.search(rf"^\| {re.escape(name)} \| ([\d,]+) \|", RECORD.read_text(), re.MULTILINE)
     return 1000 * int(row[1].replace(",", "")) if row else None
 
 
+def in_new_lab(measure: Callable[[Path], dict[str, int]], keep: str | None) -> dict[str, int]:
+    """Gives `measure` a scratch directory, and copies its profiles to `keep`."""
+    with tempfile.TemporaryDirectory() as directory:
+        newsroom.lab("up", "2")
+        try:
+            return measure(Path(directory))
+        finally:
+            newsroom.lab("down")
+            if keep:
+                for profile in Path(directory).glob(f"*{callgrind.SUFFIX}"):
+                    shutil.copy(profile, keep)
+
+
 def bench(chosen: argparse.Namespace) -> None:
-    newsroom.lab("up", "2")
-    try:
-        with tempfile.TemporaryDirectory() as directory:
-            counts = measure(Path(directory))
-    finally:
-        newsroom.lab("down")
+    if chosen.keep:
+        os.makedirs(chosen.keep, exist_ok=True)
+    counts = {} if "paths" in chosen.without else in_new_lab(measure_paths, chosen.keep)
+    for policy in ("advisory", "quorum"):
+        if policy not in chosen.without:
+            counts |= in_new_lab(functools.partial(whole_claim.measure, policy=policy), chosen.keep)
     risen = []
     for name, instructions in counts.items():
         before = recorded(name)
-        change = f", {instructions / before - 1:+.0%} against {RECORD.name}" if before else ""
-        print(f"{name:34}{instructions // 1000:7,} thousand instructions{change}")
+        change = f", {instructions / before - 1:+.0%} against {RECORD.name}" if before else ", not recorded"
+        print(f"{name:60}{instructions // 1000:7,} thousand instructions{change}")
         if before and instructions > TOLERANCE * before:
             risen.append(name.lower())
     if risen:

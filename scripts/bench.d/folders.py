@@ -1,6 +1,7 @@
 """What the folder watcher costs in a small and a large folder, and how soon it claims a document."""
 
 import argparse
+import contextlib
 import importlib
 import itertools
 import os
@@ -8,6 +9,7 @@ import random
 import subprocess
 import tempfile
 import time
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -52,19 +54,28 @@ def peak_mib(pid: int) -> float:
     return next(int(line.split()[1]) for line in lines if line.startswith("VmHWM")) / 1024
 
 
-def open_and_close(colleague: Any, file: Path) -> float:
-    """Milliseconds from the moment at which Vim writes its marker until the colleague sees the lock."""
+@contextlib.contextmanager
+def open_in_vim(colleague: Any, files: list[Path]) -> Iterator[float]:
+    """Gives the milliseconds from Vim's first marker until the colleague sees a lock for every file."""
     vim = subprocess.Popen(
-        [newsroom.LAB, "exec", "1", "vim", "--not-a-term", "-u", "NONE", "-N", "-i", "NONE", str(file)],
+        [newsroom.LAB, "exec", "1", "vim", "--not-a-term", "-u", "NONE", "-N", "-i", "NONE",
+         "-c", "set hidden | silent argdo edit", *files],
         stdin=subprocess.PIPE,
         stdout=subprocess.DEVNULL,
     )
     try:
-        newsroom.wait("the colleague sees the lock", lambda: colleague.ask("/v1/locks"), pause=0.002)
-        return 1000 * (time.time() - file.with_name(f".{file.name}.swp").stat().st_mtime)
+        # The more locks there are, the more each question takes from the measured programs.
+        pause = 0.002 if len(files) == 1 else 0.01
+        newsroom.wait("the colleague sees the locks", lambda: colleague.locks() == len(files), pause=pause)
+        yield 1000 * (time.time() - files[0].with_name(f".{files[0].name}.swp").stat().st_mtime)
     finally:
-        vim.communicate(b":q!\n")
-        newsroom.wait("the lock ends", lambda: not colleague.ask("/v1/locks"), pause=0.02)
+        vim.communicate(b":qall!\n")
+        newsroom.wait("the locks end", lambda: colleague.locks() == 0, pause=0.02)
+
+
+def open_and_close(colleague: Any, file: Path) -> float:
+    with open_in_vim(colleague, [file]) as milliseconds:
+        return milliseconds
 
 
 def measure(daemons: list[Any], root: Path, count: int, mode: str, claims: int) -> str:

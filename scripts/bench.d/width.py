@@ -24,6 +24,7 @@ from urllib.parse import quote
 
 import journal
 import terminal
+from folders import open_in_vim
 from history import BOARD_QUERY, stop
 from integrations import Server
 from limits import BATCH, Client, stream
@@ -35,6 +36,7 @@ contestants: Any = importlib.import_module("contestants")
 
 MEMBERS, LOCKS, TENURES, FILES, TABS, WORDS = 8, 50, 2_000, 2_000, 5, 2_000
 DIRECTORIES, PARAGRAPH_WORDS, SLEEPERS, KEYSTROKES = 10, 50, 150, 100
+OPEN_FILES, SEARCHED_FILES = 30, 5_000
 RULES, GUEST_LISTING = 100, "seats/articles.json"
 SCALE, HIGHEST_RATIO = 10, 12
 # A multiple of the 2 s after which an idle watcher or language server looks again.
@@ -127,11 +129,11 @@ class Trial:
         self.stack.callback(process.terminate)
         return process
 
-    def run(self, *command: str | Path) -> str:
+    def run(self, *command: str | Path, statuses: tuple[int, ...] = (0,)) -> str:
         """Runs a program with the network and variables of host 1. `lab exec` would add its own time."""
         result = newsroom.inside(1, lambda: subprocess.run(
             command, env=self.environment, stdin=subprocess.DEVNULL, capture_output=True, text=True))
-        if result.returncode != 0:
+        if result.returncode not in statuses:
             sys.exit(f"bench: {command[:3]} exited with {result.returncode}: {result.stderr}{result.stdout}")
         return str(result.stdout)
 
@@ -350,6 +352,38 @@ class Trial:
         yield f"listing, more files, {RULES} rules", self.listing(FILES * self.scale, RULES)
         yield f"listing, {FILES:,} files, more rules", self.listing(FILES, RULES * self.scale)
 
+    def opening(self) -> Rows:
+        """One Vim opens many files. The last row is the time that passes, which includes Vim's own."""
+        write_stories(self.files)
+        (self.root / ".stfolder").mkdir()
+        self.run("byline", "folder", "add", self.root, "--copy", "--write-ignores")
+        watcher = self.keep(newsroom.begin(1, "byline", "folder", "watch"))
+        newsroom.wait("the watcher is ready", lambda: len(self.files) in [
+            folder["fileCount"] for folder in self.daemons[0].ask("/v1/folders")["folders"]])
+        files = self.files[:OPEN_FILES * self.scale]
+        time.sleep(WINDOW_S)
+        pids = {"watcher": watcher.pid, "daemon": self.daemon.pid}
+        before = {name: server_seconds(pid) for name, pid in pids.items()}
+        with open_in_vim(self.daemons[1], files) as waited:
+            time.sleep(1)
+            for name, pid in pids.items():
+                yield f"open files, {name} claims", 1000 * (server_seconds(pid) - before[name])
+            yield f"open files, watcher at rest, {WINDOW_S} s", at_rest(watcher)
+        yield "open files, wait for all locks", waited
+        watcher.terminate()
+        watcher.wait()
+
+    def typed_names(self) -> Rows:
+        """No file has the timed name, so each command searches the folder and then goes on."""
+        files = stories(self.root, SEARCHED_FILES * self.scale)
+        write_stories(files)
+        newsroom.wait("the daemon is at rest", lambda: at_rest(self.daemon, seconds=2) < 40)
+        # The name of a file is refused, with status 64 and no output, only after a complete search.
+        if self.run("byline", "why", files[0].name, statuses=(0, 64)):
+            print(f"note: the search for a typed name gives up among {len(files):,} files", flush=True)
+        for verb in ("why", "claim"):
+            yield f"byline {verb}, typed name", self.byline(verb, "ferry.md")
+
 
 @contextlib.contextmanager
 def new_trial(scale: int) -> Iterator[Trial]:
@@ -368,13 +402,16 @@ def measure(scale: int) -> dict[str, float]:
         trial.prepare()
         rows += [*trial.commands(), *trial.documents(), *trial.watching(), *trial.editing()]
     with new_trial(scale) as trial:
-        return dict([*rows, *trial.tables(), *trial.listings()])
+        rows += [*trial.tables(), *trial.listings()]
+    with new_trial(scale) as trial:
+        return dict([*rows, *trial.opening(), *trial.typed_names()])
 
 
 def bench(chosen: argparse.Namespace) -> None:
     signal.signal(signal.SIGALRM, lambda *_: sys.exit(f"bench: one size took over {LIMIT_S} s"))
     print(f"usual size: {MEMBERS} members, {LOCKS} locks, {TENURES:,} tenures, {FILES:,} files, {TABS} tabs, "
-          f"{WORDS:,} words, {RULES} ignore rules", flush=True)
+          f"{WORDS:,} words, {RULES} ignore rules, {OPEN_FILES} open files, "
+          f"{SEARCHED_FILES:,} files for a typed name", flush=True)
     usual, large = measure(1), measure(SCALE)
     print(f"{'processor time, ms':34}{'usual':>9}{f'{SCALE} times':>10}{'ratio':>7}")
     for name, first in usual.items():

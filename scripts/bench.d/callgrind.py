@@ -29,8 +29,15 @@ def restart(daemon: Any, profile: Path, *options: str) -> None:
     members = daemon.present()
     daemon.process.terminate()
     daemon.process.wait()
-    daemon.process = newsroom.begin(daemon.number, *command("bylined", profile, *options))
-    newsroom.wait("the daemon runs under callgrind", lambda: daemon.present() == members, limit=300, pause=2)
+    log = profile.with_name("bylined.log")
+    daemon.process = newsroom.begin(daemon.number, *command("bylined", profile, *options), log=log)
+
+    def is_back() -> bool:
+        if daemon.process.poll() is not None:
+            raise SystemExit(f"bench: the daemon has ended under callgrind:\n{log.read_text()[:2000]}")
+        return bool(daemon.present() == members)
+
+    newsroom.wait("the daemon runs under callgrind", is_back, limit=300, pause=2)
 
 
 def control(daemon: Any, action: str) -> None:

@@ -40,8 +40,11 @@ def count_window(byline: Any, profile: Path, name: str, author: int | None) -> i
     runner.rest(start + WINDOW_S - time.monotonic())
     callgrind.control(counted, "dump")
     (dumped,) = profile.parent.glob(f"{profile.name}.*")
-    kept = dumped.rename(profile.with_name(f"{profile.name}-{name}{callgrind.SUFFIX}"))
-    return callgrind.total(kept.read_text())
+    # Calls from before the window have a count of 0. callgrind_annotate would add their cost to the caller's.
+    text = dumped.read_text().replace("\ncalls=0 ", "\ncalls=1 ")
+    dumped.unlink()
+    profile.with_name(f"{profile.name}-{name}{callgrind.SUFFIX}").write_text(text)
+    return callgrind.total(text)
 
 
 def measure(directory: Path, policy: str) -> dict[str, int]:

@@ -100,6 +100,18 @@ import Testing
         #expect(verdict == (tracks ? .leftOut : .carried))
     }
 
+    @Test(
+        .timed,
+        arguments: [
+            "rm -rf .git; mkdir .stfolder; echo notes > .stignore; git init -q",
+            "rm -rf .git; mkdir .stfolder; echo notes > .stignore; git init -q notes",
+            "echo notes > .gitignore; git init -q notes",
+        ])
+    func `an empty repository overrules no other list`(script: String) throws {
+        try scratch.sh("mkdir notes; touch notes/c.md; " + script)
+        #expect(files(.leftOut, among: "a.md", "notes/c.md") == ["notes/c.md"])
+    }
+
     @Test(.timed) func `a file is unknown if git fails`() throws {
         try scratch.sh("echo damaged > .git/index")
         #expect(files(.unknown, among: "a.md") == ["a.md"])

@@ -14,6 +14,9 @@ package struct SyncRules {
     private struct Judge {
         let kind: SyncTool.Kind
         let verdict: (FilePath) -> SyncVerdict
+        /// True for a git repository that tracks nothing yet. It can keep a file private, but it
+        /// carries none, and so overrules no other list.
+        var isEmpty = false
     }
 
     private let folder: Folder
@@ -33,6 +36,7 @@ package struct SyncRules {
         var result: SyncVerdict?
         for judge in judges(in: path.directory) {
             let verdict = judge.verdict(path)
+            if verdict == .carried, judge.isEmpty { continue }
             guard verdict != .carried else { return .carried }
             if result != .unknown { result = verdict }
         }
@@ -58,8 +62,9 @@ package struct SyncRules {
             guard isRoot || hasOwnList && outer.contains(where: { $0.kind == kind }),
                 let verdict = judge(kind, at: directory, isRoot: isRoot)
             else { continue }
-            if kind != .syncthing { all.removeAll { $0.kind == kind } }
-            all.append(Judge(kind: kind, verdict: verdict))
+            let isEmpty = kind == .git && !isAboveFolder(directory) && tracksNothing(directory)
+            if kind != .syncthing, !isEmpty { all.removeAll { $0.kind == kind } }
+            all.append(Judge(kind: kind, verdict: verdict, isEmpty: isEmpty))
         }
         return all
     }
@@ -98,6 +103,11 @@ package struct SyncRules {
         if isTaken("sample.md") { return true }
         var room = FolderLimits.searchedEntries
         return folder.hasDocument(within: &room) { isTaken(PathText.join($0, $1)) } == true
+    }
+
+    private func tracksNothing(_ repository: FilePath) -> Bool {
+        Git(directory: repository).run(["ls-files", "--", ".", ":!\(Folder.nameFile)"])?.isEmpty
+            == true
     }
 
     private func gitJudge(at repository: FilePath) -> ((FilePath) -> SyncVerdict)? {

@@ -189,11 +189,13 @@ extension TrackedFile {
     /// Whether to repeat the claim that the session already has.
     private func needsToClaimAgain(_ demand: SessionClaim.Demand) -> Bool {
         if claim.isPending { return true }
-        // If the watcher claimed at the same moment, the lock carries the watcher's data. Claim
-        // again, so that the lock shows that this program reports its own saves.
+        // If the watcher claimed at the same moment, the lock carries the watcher's data. If the
+        // program joined before the user typed, it carries none. Claim again, so that the lock
+        // shows that this program reports its own saves.
         guard let lock else { return false }
-        let hasWatchersData = lock.claim == claim.held?.claim && lock.isInferred
-        if demand.reportsSaves, hasWatchersData { return true }
+        let lacksOwnData =
+            lock.claim == claim.held?.claim && (lock.isInferred || lock.context == nil)
+        if demand.reportsSaves, lacksOwnData { return true }
         return claim.intent == .explicit && lock.state == .unverified
     }
 

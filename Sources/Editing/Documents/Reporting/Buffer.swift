@@ -66,7 +66,14 @@ package struct Buffer: DocumentRole {
     }
 
     private var demand: SessionClaim.Demand {
-        SessionClaim.Demand(changes: changes, context: context, joins: joins, reportsSaves: true)
+        // A context stays with the lock, and stops the watcher from judging saves by programs that
+        // it cannot see. A text editor that only shows the file must not cause that.
+        let onlyShows =
+            window == nil && !isDirty && !file.claim.isWaiting && !file.claim.isRequested
+            && lock?.context == nil
+        return SessionClaim.Demand(
+            changes: changes, context: onlyShows ? nil : context, joins: joins,
+            reportsSaves: !onlyShows)
     }
 
     /// Whether the buffer shares the user's lock before the user has typed, so that closing it ends

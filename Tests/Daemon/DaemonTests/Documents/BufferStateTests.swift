@@ -110,6 +110,23 @@ import Testing
         await editor.quit()
     }
 
+    @Test func `a buffer that joins a lock gives it a context only when the user types`()
+        async throws
+    {
+        try await office.grace.hold(story)
+        try await office.ada.hold(story, by: .take)
+        let editor = Editor(at: desk, text: "One.\n")
+        try await eventually("it joins", within: .generous) {
+            try await office.ada.lock(of: story)?.lasting == nil
+        }
+        #expect(try await office.ada.lock(of: story)?.context == nil)
+        editor.send("didChange", text: "Unsaved.\n")
+        try await eventually("it has a context", within: .generous) {
+            try await office.ada.lock(of: story)?.context != nil
+        }
+        await editor.quit()
+    }
+
     @Test(arguments: [false, true])
     func `the lock of an unsaved buffer outlives the server, until the next one resumes it`(
         isResumed: Bool

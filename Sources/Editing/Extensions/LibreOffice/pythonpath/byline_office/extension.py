@@ -18,7 +18,7 @@ from .focus import focus_opened
 from .languages import set_language
 from .loading import LoadPlan, plan_load
 from .main_thread import MainThread
-from .office import EventListener, controllers_of, format_of, is_being_reloaded, service, value_of
+from .office import EventListener, controllers_of, format_of, has_hidden_model, service, value_of
 from .opening import OpenInterceptor
 from .server import Reply, Server
 
@@ -135,10 +135,21 @@ class Extension(unohelper.Base, XTerminateListener):
         elif name == "OnSaveAsDone":
             self._did_save_as(model)
         elif name == "OnUnload" and (document := self._document_of(model)) and not document.is_working:
-            # A reload can take seconds, and closing the document would end its lock meanwhile.
-            if not is_being_reloaded(model):
-                self._server.notify("textDocument/didClose", {"textDocument": {"uri": document.url}})
+            url = document.url
             self._remove(document)
+            self._report_close(url, model)
+
+    def _report_close(self, url: str, model: Any) -> None:
+        """A reload can take seconds, and closing the document would end its lock meanwhile.
+
+        A linked spreadsheet also has a model without a window for a while, so the close is only postponed.
+        """
+        if self._is_off or path_of(url) in self._documents:
+            return
+        if has_hidden_model(url, besides=model):
+            self._main.post_after(1, functools.partial(self._report_close, url, model))
+        else:
+            self._server.notify("textDocument/didClose", {"textDocument": {"uri": url}})
 
     def _did_create_view(self, model: Any) -> None:
         if document := self._document_of(model):

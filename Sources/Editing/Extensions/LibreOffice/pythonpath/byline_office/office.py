@@ -64,10 +64,10 @@ def controllers_of(model: Any) -> list[Any]:
     return [controller for controller in model.getControllers() if controller.getFrame()]
 
 
-def is_being_reloaded(model: Any) -> bool:
+def has_hidden_model(url: str, besides: Any) -> bool:
     """File > Reload loads a second model of the file, and gives it the window when the first has unloaded."""
     return any(
-        other != model and other.getURL() == model.getURL() and not controllers_of(other)
+        other != besides and other.getURL() == url and not controllers_of(other)
         for other in service("frame.GlobalEventBroadcaster"))
 
 

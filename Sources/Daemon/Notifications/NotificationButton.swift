@@ -60,7 +60,8 @@ public struct NotificationButton: Hashable, Sendable {
             let session = event.session
             switch offer {
             case .ask: return button("ask", label, .ask(AskRequest(session: session)))
-            case .wait: return button("wait", label, .wait(WaitRequest(session: session)))
+            // In the watcher's session, the lock would end unopened when that session ends.
+            case .wait: return button("wait", label, .wait(WaitRequest()))
             case .withdraw: return button("release", label, .release)
             case .take, .takeAnyway:
                 // The notification has named the holder, so the press is the confirmation.

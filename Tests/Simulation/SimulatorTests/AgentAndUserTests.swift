@@ -49,6 +49,20 @@ import Testing
         #expect(ada.lock(article)?.claim == lock)
     }
 
+    @Test(arguments: [true, false])
+    func `an article that the user takes from an agent outlasts the agent`(hasSession: Bool) {
+        let session = ada.openAgent(isExclusive: false)
+        ada.ask(
+            .claim(article, hasSession ? ClaimDetails(session: session) : details, offline: false))
+        ada.take(article)
+        ada.ask(hasSession ? .endSession(session) : .release(article, agent: linter))
+        cluster.run(.seconds(5))
+        #expect(ada.maySave(article) && grace.lock(article)?.claim.agent == nil)
+        openInVim()
+        ada.ask(.endSession(vim))
+        #expect(ada.lock(article) == nil)
+    }
+
     @Test func `an agent does not share the user's place in line`() {
         grace.claim(article)
         cluster.run(.seconds(1))

@@ -124,6 +124,18 @@ extension Node {
     }
 
     @Test(arguments: [true, false])
+    func `a hand-over passes it to a waiting linked machine, and a release does not`(gives: Bool) {
+        let cluster = office(reserving: story)
+        cluster[1].wait(for: story)
+        cluster[0].ask(.vouch(cluster[1].member, isOwn: true))
+        cluster[1].ask(.vouch(cluster[0].member, isOwn: true))
+        cluster.run(.seconds(2))
+        if gives { cluster[0].give(story, to: cluster[1]) } else { cluster[0].release(story) }
+        cluster.run(.seconds(3))
+        #expect(cluster[1].maySave(story) && cluster[1].lock(story)?.claim.isReserved == gives)
+    }
+
+    @Test(arguments: [true, false])
     func `a file, or a story with unsaved changes, becomes an unsaved orphan`(isFile: Bool) throws {
         let article = isFile ? try ArticleID("Articles/derby.md") : story
         let cluster = office(reserving: article)

@@ -21,6 +21,7 @@ struct UndoCommand: AsyncParsableCommand {
     @Argument(help: "The article's id. Default: the one that you lost last.", completion: .articles)
     var article: String?
 
+    @OptionGroup var agent: AgentOption
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
@@ -31,7 +32,9 @@ struct UndoCommand: AsyncParsableCommand {
                 let text = "you have lost no article in the last 10 minutes"
                 return LockAnswer(.refused, text, lock: nil, refusal: .nothingToUndo)
             }
-            let answer = try await client.perform(.take, article, TakeRequest(undo: true))
+            var request = TakeRequest(undo: true)
+            request.agent = agent.name
+            let answer = try await client.perform(.take, article, request)
             return try await ArticleWait.settled(
                 answer, having: nil, within: DurationArgument.acks.duration, through: client)
         }

@@ -12,10 +12,16 @@ extension EditCommand {
         let agent = claim.agent.name
         return try await SessionKeeper(client: client, agent: agent).run {
             session, news, hearing in
-            // A lock that no program has opened yet becomes this command's own.
+            // A lock that no program has opened yet becomes this command's own, once that runs. A
+            // mistyped command must not give the article away.
             let before = try? await client.lock(of: article)
             let wasHeld = before.map { $0.holder.isSelf && !$0.isUnopened } ?? false
-            let answer = try await obtain(article, in: session, through: client, wasHeld: wasHeld)
+            let isUnopened = before?.isUnopened == true
+            var request = claim.request
+            request.session = session
+            request.confirmed = true
+            request.untilOpened = isUnopened
+            let answer = try await obtain(article, request, through: client, wasHeld: wasHeld)
             guard answer.outcome == .held, let lock = answer.lock else {
                 return notObtained(
                     answer.localText + answer.nextSteps().inline,
@@ -39,16 +45,23 @@ extension EditCommand {
                 target.article, home: try home.location(), under: lock, in: session, client: client,
                 isAlone: !wasHeld)
             let isFile = file != nil
-            if isFile, !wasHeld, agent == nil {
-                // Without a context, colleagues would take it for a claim by hand.
+            func claimAgain(context: JSONValue? = nil, untilOpened: Bool) async {
                 let request = LockRequest {
                     $0.session = session
                     $0.resume = lock.claim
-                    $0.context = .object(["program": .string("byline edit")])
+                    $0.context = context
+                    $0.untilOpened = untilOpened
                 }
                 _ = try? await client.perform(.claim, article, request)
             }
-            let status = await ChildProcess.run(target.command, with: inherited) { child in
+            if isFile, !wasHeld, agent == nil {
+                // Without a context, colleagues would take it for a claim by hand.
+                let context = JSONValue.object(["program": .string("byline edit")])
+                await claimAgain(context: context, untilOpened: isUnopened)
+            }
+            let status = await ChildProcess.run(target.command, with: inherited) {
+                if isUnopened { await claimAgain(untilOpened: false) }
+            } beside: { child in
                 let monitor = LockMonitor(
                     lock: lock, options: self, child: child, client: client, responder: responder,
                     isFile: isFile)
@@ -68,11 +81,8 @@ extension EditCommand {
     }
 
     private func obtain(
-        _ article: String, in session: String, through client: DaemonClient, wasHeld: Bool
+        _ article: String, _ request: LockRequest, through client: DaemonClient, wasHeld: Bool
     ) async throws -> LockAnswer {
-        var request = claim.request
-        request.session = session
-        request.confirmed = true
         let answer = try await client.perform(.claim, article, request)
         if !wasHeld { await hints.print(after: [answer]) }
         guard answer.outcome == .pending || answer.outcome == .refused && !noWait else {

@@ -14,11 +14,13 @@ final class ChildProcess: Sendable {
 
     /// Runs `command` as a shell would, and runs `body` concurrently.
     ///
-    /// - Parameter output: the descriptor for the command's standard output.
+    /// - Parameters:
+    ///   - output: the descriptor for the command's standard output.
+    ///   - afterStart: runs to its end if the command starts, even if that exits at once.
     /// - Returns: its exit code, or 128 plus the number of the signal that ended it.
     static func run(
         _ command: [String], with inherited: InheritedDescriptors,
-        output: FileDescriptor = .standardOutput,
+        output: FileDescriptor = .standardOutput, afterStart: () async -> Void = {},
         beside body: @Sendable (ChildProcess) async -> Void = { _ in }
     ) async -> Int32 {
         let relay = await SignalRelay()
@@ -35,6 +37,7 @@ final class ChildProcess: Sendable {
         }
         async let _: Void = relay.pass(to: child)
         async let _: Void = body(child)
+        await afterStart()
         return await child.wait()
     }
 

@@ -39,8 +39,8 @@ enum DaemonProgram {
                 if isOpen.exchange(false, ordering: .relaxed) { try? writer.close() }
             }
             let status = await ChildProcess.run(
-                [path] + arguments, with: InheritedDescriptors(), output: writer
-            ) { _ in closeOnce() }
+                [path] + arguments, with: InheritedDescriptors(), output: writer,
+                beside: { _ in closeOnce() })
             closeOnce()
             return status
         }

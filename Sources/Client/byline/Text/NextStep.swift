@@ -19,7 +19,7 @@ struct NextStep {
 
     /// The whole command, which can be pasted into a shell.
     fileprivate var command: String {
-        let takesAgent = ["ask", "claim", "take"].contains(name)
+        let takesAgent = ["ask", "claim", "take", "undo"].contains(name)
         let same = (takesAgent ? ["--home", "--agent"] : ["--home"]).compactMap { option in
             TypedArguments.current.value(of: option).map { "\(option) \($0.quotedForShell)" }
         }
@@ -49,8 +49,14 @@ extension NextStep {
         NextStep("wait in line", "claim", article, options: "--wait")
     }
 
+    /// It keeps the flags that an earlier refusal of `take` has asked for.
     static func take(_ article: String, _ flag: String? = nil) -> NextStep {
-        NextStep("take it over", "take", article, options: flag)
+        let typed = TypedArguments.current
+        let flags = ["--offline", "--force", "--yes"].filter {
+            $0 == flag || typed.command == "take" && typed.words.contains($0)
+        }
+        let options = flags.isEmpty ? nil : flags.joined(separator: " ")
+        return NextStep("take it over", "take", article, options: options)
     }
 
     /// The answers to a request. The colleague is named only if several are asking.

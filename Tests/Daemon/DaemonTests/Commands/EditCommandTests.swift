@@ -70,6 +70,15 @@ import Testing
         #expect(directory.status == 126)
     }
 
+    @Test func `only a command that starts ends a lock that was taken over`() async throws {
+        let (ada, _) = try await TestOffice.pair()
+        try await ada.hold("mayor", by: .take)
+        try await ada.byline("edit mayor -- no-such-command", exits: 127)
+        #expect(try await ada.lock(of: "mayor")?.untilOpened == true)
+        try await ada.byline("edit mayor -- true")
+        #expect(try await ada.lock(of: "mayor") == nil)
+    }
+
     @Test(arguments: [SIGTERM, SIGHUP, SIGINT, SIGQUIT])
     func `signals are forwarded to the command`(signal: Int32) async throws {
         let (ada, _) = try await TestOffice.pair()

@@ -104,6 +104,22 @@ import Testing
         #expect(missing.status == 127)
     }
 
+    @Test func `the suggested take-over keeps the flag of an earlier refusal`() async throws {
+        let (ada, grace) = try await TestOffice.pair()
+        try await grace.byline("unsaved mayor")
+        await ada.unplug()
+        await ada.world.advance(by: .seconds(30))
+        try await ada.byline("take mayor --offline", exits: 3, saying: "take mayor --offline --yes")
+    }
+
+    @Test func `an agent can release an article that it has taken back`() async throws {
+        let (ada, grace) = try await TestOffice.pair()
+        try await ada.byline("claim essay --agent linter")
+        try await grace.byline("take essay --agent speller")
+        try await ada.byline("undo essay --agent linter")
+        try await ada.byline("release essay --agent linter")
+    }
+
     @Test func `a view without a command lasts until it is interrupted`() async throws {
         let (ada, _) = try await TestOffice.pair()
         let view = ada.spawn("view", "budget")

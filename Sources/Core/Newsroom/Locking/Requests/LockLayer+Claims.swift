@@ -64,6 +64,7 @@ extension LockLayer {
                 article, restoringLostClaim(of: article, in: details), naming: last, &out)
         }
         if lock.member == member {
+            if details.session == nil, details.agent == nil { takeFromOwnAgent(lock, &out) }
             join(lock, details, &out)
         } else if peers.isOutOfReach(lock.member) && !offline
             && !continuesOnThisDevice(from: lock, details)
@@ -110,8 +111,10 @@ extension LockLayer {
             claims.ownPending(mine.article) == nil
             && claims.lockTable.lock(of: mine.article)?.id == mine.id
         let next = isLock ? line(of: mine.article).first : nil
-        let recipient = recipient ?? next.map { Offer(to: $0.member, waitID: $0.lamport) }
         var mine = mine
+        // Only a hand-over passes a reservation on, even if a linked machine is first in the queue.
+        if recipient == nil, next != nil { mine.isReserved = false }
+        let recipient = recipient ?? next.map { Offer(to: $0.member, waitID: $0.lamport) }
         if let name, isLock, !isLastSave(name, under: mine) {
             mine.revision = claims.makeRevision(name, under: mine)
         }

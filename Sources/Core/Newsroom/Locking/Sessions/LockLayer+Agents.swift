@@ -58,6 +58,18 @@ extension LockLayer {
         mutableClaims.amend(mine, &out)
     }
 
+    /// Gives the user's take-over an agent's claim on this machine. Like any lock that was taken
+    /// over, it lasts until the user has opened and closed the article.
+    mutating func takeFromOwnAgent(_ mine: Claim, _ out: inout Outbox) {
+        guard mine.agent != nil else { return }
+        let users = usersSessions(with: mine)
+        let agents = sessionTable.sessions(with: mine.article).filter { !users.contains($0) }
+        let lifetime: Lifetime = users.isEmpty ? .untilOpened : .whileOpen
+        setOwners(ClaimOwners(lifetime, sessions: users), of: mine.article, &out)
+        passToUser(mine.article, &out)
+        for id in agents { out.add(.notify(.moved(mine.article, of: id, to: .nowhere))) }
+    }
+
     /// Returns whether a lock is the user's, or an agent's that the user has opened.
     func isUsedByUser(_ mine: Claim) -> Bool {
         !isAgentClaim(mine) || !usersSessions(with: mine).isEmpty

@@ -29,7 +29,7 @@ def see_no_conflict(*stations):
     def has_none(station):
         has_ended = station.sh("byline conflicts --json").startswith("[]")
         said = station.sh("byline folder list 2>&1; byline notices --keep")
-        return has_ended and "text" not in said and "version" not in said
+        return has_ended and "text" not in said and "conflict" not in said
 
     wait("the conflict and its alerts end", lambda: all(map(has_none, stations)))
 

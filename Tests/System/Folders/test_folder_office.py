@@ -88,7 +88,7 @@ def test_in_a_copy_a_held_document_opens_read_only_and_a_take_over_blocks_saving
     ada.start_watcher()
     assert first("save") == "unsaved"
     ada.sh("byline claim story.odt")
-    ada.is_told("fileStale", "use Save As")
+    ada.is_told("fileStale", "Use Save As")
     assert first("save") == "unsaved"
     assert ada.revision(NAME) == grace.revision(NAME)
     assert first("text") == "First draft. By Ada. Unsaved."

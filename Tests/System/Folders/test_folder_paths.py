@@ -86,7 +86,7 @@ def test_the_lock_follows_a_file_that_is_moved_before_its_last_save_was_seen(fol
 def test_folder_add_asks_how_the_folder_is_shared_and_offers_the_colleagues_names(folder):
     ada, grace = folder("--copy")
     ada.sh(r"mkdir ~/p; printf '\357\273\277Photos\r\n' > ~/p/.byline")
-    assert "the folder Photos" in ada.sh("byline folder add ~/p --copy")
+    assert "the synced folder Photos" in ada.sh("byline folder add ~/p --copy")
     eventually("it is announced", lambda: "Photos" in grace.sh("byline who --json"))
     assert grace.attempt("mkdir ~/fotos; byline folder add ~/fotos").returncode == 64
     unnamed = grace.attempt("byline folder add ~/fotos --copy")

@@ -7,17 +7,17 @@ extension Wording {
     /// Takes the place of advice to ask the holder, or to wait for an answer.
     func text(of answer: LockAnswer, whileGone absence: GoneHolder, _ lock: Lock) -> String {
         let values = ["name": holder(of: lock), "place": "\(answer.place ?? 1)"]
-        guard answer.outcome == .refused else {
-            let place = t("You are number {place} in line for {article}.", values)
-            return join([place, text(of: absence, from: lock)])
-        }
-        let next = advice(t("Wait in line, or take it over."))
-        if lock.isKeptByReservation { return join([fact(of: absence, lock), next]) }
+        let place =
+            answer.outcome == .refused
+            ? nil : t("You are number {place} in line for {article}.", values)
         if lock.isUnsaved {
             var withoutNote = lock
             withoutNote.away = nil
-            return join([t("{name} is offline.", values), blockage(by: withoutNote)])
+            return join([place, t("{name} is offline.", values), blockage(by: withoutNote)])
         }
+        if let place { return join([place, text(of: absence, from: lock)]) }
+        let next = advice(t("Wait in line, or take it over."))
+        if lock.isKeptByReservation { return join([fact(of: absence, lock), next]) }
         let holding = t("{name} holds {article}, but is offline.", values)
         return join([holding, prospect(absence, lock), next])
     }

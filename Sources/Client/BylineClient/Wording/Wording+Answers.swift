@@ -238,6 +238,7 @@ extension Wording {
                 advice(t("Ask for it, wait in line, or take it over.")),
             ]
         case .pendingOther: [t("{name} has just claimed {article}. Wait, or take it over.", who)]
+        case .keptForOther where isYou(answer.next): [t("It passes to you in a moment.")]
         case .keptForOther:
             [
                 t("{name} gets {article} next.", ["name": subject(answer.next)]),

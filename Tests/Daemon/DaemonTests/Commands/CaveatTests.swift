@@ -197,15 +197,15 @@ import Testing
         let pipe = ada.spawn("watch", "--json")
         try await pipe.prints("snapshot")
         try await enter(.cutOff)
-        try await pipe.prints("cannot reach any colleague; locks", advancing: .seconds(1))
+        try await pipe.prints("you are offline", advancing: .seconds(1))
         await ada.plugIn()
-        try await pipe.prints("in touch with your colleagues", advancing: .seconds(1))
+        try await pipe.prints("connected to your colleagues again", advancing: .seconds(1))
         let events = try await pipe.result(interrupting: true).output.split(separator: "\n").map {
             try APICoding.decode(Event.self, from: Data($0.utf8))
         }
         let reports = events.filter { $0.name == .refreshed }
         #expect(reports.count { $0.text.contains("cannot reach") } == 1)
-        #expect(reports.last?.text.contains("in touch") == true)
+        #expect(reports.last?.text.contains("connected to your colleagues") == true)
     }
 
     @Test func `the live watch gives no count without its daemon`() async throws {

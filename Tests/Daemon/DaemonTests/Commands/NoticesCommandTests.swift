@@ -73,7 +73,7 @@ import Testing
         try await eventually("one screen has the last event and the notice", within: .generous) {
             text += terminal.read()
             return text.split(separator: "\u{1B}[H").contains { screen in
-                ["event 30", "You lost essay", "Press Enter"].allSatisfy(screen.contains)
+                ["Event 30", "You lost essay", "Press Enter"].allSatisfy(screen.contains)
             }
         }
         #expect(try await ada.client.notices().count == 2)

@@ -56,7 +56,7 @@ import Vocabulary
         let grace = office.grace
         try await ada.byline("claim a c")
         try await grace.byline("who", saying: "a, c")
-        try await grace.byline("claim a b c", exits: 3, saying: "holds a (see", "holds c (see")
+        try await grace.byline("claim a b c", exits: 3, saying: "`byline ask a`", "`byline ask c`")
         try await ada.byline("release a b", exits: 3)
         #expect(
             try await office.values { try await $0.client.locks().map(\.article) } == [["a", "c"]])

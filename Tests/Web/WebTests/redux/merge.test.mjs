@@ -113,8 +113,24 @@ const serverCases = {
   "rows that were reordered": [[{ n: 1 }, { n: 2 }], [{ n: 1, id: 1 }, { n: 2, id: 2 }], [{ n: 3 }, { n: 2 }, { n: 1 }],
     [{ n: 3 }, { n: 2, id: 2 }, { n: 1, id: 1 }]],
   "equal rows": [[{}, {}], [{ id: 1 }, { id: 2 }], [{}, {}, {}], [{ id: 1 }, { id: 2 }, {}]],
-  "a row that the server has dropped": [[{ n: 1 }, {}], [{ n: 1, id: 1 }], [{ n: 2 }, {}], [{ n: 2, id: 1 }, {}]],
-  "a value that the user has cleared": [[{ a: "x" }], [{ a: "X", id: 1 }], [{ a: null }], [{ a: null, id: 1 }]],
+  "a row that the server has dropped": [[{ a: "" }, { id: 5, a: "x " }], [{ id: 5, a: "x" }],
+    ...Array(2).fill([{ a: "y" }, { id: 5, a: "x " }])],
+  "rows that the server has sorted and renumbered": [
+    [{ a: "x", n: 0 }, { id: 5, a: "y", n: 1 }], [{ id: 5, a: "y", n: 0 }, { id: 6, a: "x", n: 1 }],
+    [{ a: "xx", n: 0 }, { id: 5, a: "y", n: 1 }], [{ id: 6, a: "xx", n: 0 }, { id: 5, a: "y", n: 1 }]],
+  "a new row with the text of an old one": [[{ a: "x " }, { id: 5, a: "x " }], [{ id: 5, a: "x" }, { id: 6, a: "x" }],
+    [{ a: "x y" }, { id: 5, a: "x " }], [{ id: 6, a: "x y" }, { id: 5, a: "x " }]],
+  "one row that the server has rewritten": [[{ a: "x" }], [{ id: 1, a: "<p>x</p>" }], [{ a: "xy" }], [{ id: 1, a: "xy" }]],
+  "rows that cannot be told apart": [[{ a: "x" }, { a: "y" }], [{ id: 1, a: "<p>y</p>" }, { id: 2, a: "<p>x</p>" }],
+    ...Array(2).fill([{ a: "xx" }, { a: "y" }])],
+  "an id that another row has": [[{ a: "x" }], [{ id: 1, a: "x" }], ...Array(2).fill([{ a: "xy" }, { id: 1, a: "x" }])],
+  "a blank row beside one that was continued": [[{ a: "" }, { a: "x" }], [{ id: 1, a: "" }, { id: 2, a: "x" }],
+    [{ a: "xy" }, { a: "z" }], [{ id: 2, a: "xy" }, { id: 1, a: "z" }]],
+  "a picture that was replaced": [{ picture: { file: "a.jpg" } }, { picture: { file: "a.jpg", url: "/a.jpg" } },
+    ...Array(2).fill({ picture: { file: "b.jpg" } })],
+  "a list and a counter beside a value that was replaced": [
+    { page: { a: "x", n: 1, rows: [{}] } }, { page: { a: "x", n: 2, rows: [{ id: 1 }] }, id: 7 },
+    { page: { a: "y", n: 1, rows: [{}] } }, { page: { a: "y", n: 2, rows: [{ id: 1 }] }, id: 7 }],
   "a list in a row": [[{ rows: [{}] }], [{ rows: [{ id: 1 }] }], [{ rows: [{}], n: 1 }], [{ rows: [{ id: 1 }], n: 1 }]],
   "links that the server has renumbered": [
     { blocks: [0], entityMap: { 0: "a" } }, { blocks: [1], entityMap: { 1: "a" } }, ...Array(2).fill({ blocks: [0, 0], entityMap: { 0: "a" } })],
@@ -124,6 +140,34 @@ for (const [name, [base, normalized, mine, expected]] of Object.entries(serverCa
     assert.deepEqual(outgoingText({ base: { text: base, normalized }, mine }), expected);
   });
 }
+
+/** The id with which a row is sent, after the server has given its saved version the id 1. */
+function sentID(saved, mine) {
+  const [before, after] = [saved, mine].map((value) => ({ kind: "entry", value }));
+  return outgoingText({ base: { text: [before], normalized: [{ ...before, id: 1 }] }, mine: [after] })[0].id;
+}
+
+test("a row in which the user keeps typing gets its id", () => {
+  const paragraph = (...texts) => ({ type: "paragraph", content: texts.map((text) => ({ type: "text", text })) });
+  const edits = [
+    ["", "Mayor"], [null, "Mayor"], ["M", "Mayor resigns"], ["Mayor resigns", "May"], ["Myor", "Mayor"], ["resigns", "Mayor resigns"],
+    ["Mayor resigns", "Mayor Lee resigns"], ["Mayor resings", "Mayor resigns at noon"], ["<p></p>", "<p>Mayor</p>"],
+    ["Myor resigns", "Mayor resigns now"], ["The mayor resigns at noon", "A mayor resigned at noon."], ["市長", "市長が辞任"],
+    ["https://example.co", "https://example.com/a"], [false, true], [paragraph(), paragraph("M")],
+    [paragraph("Mayor"), paragraph("Mayor ", "resigns")],
+  ];
+  assert.deepEqual(edits.filter((edit) => sentID(...edit) !== 1), []);
+});
+
+test("a row that takes the place of another one inherits nothing", () => {
+  const replacements = [
+    ["Politics", "Sport"], ["Politics", ""], ["Politics", null], ["Iran", "Iraq"], ["Manchester United", "Manchester City"], [3, 4],
+    ["Art", "Agriculture and transport policy"], ["wrong.jpg", "right.jpg"], ["photo.jpg", "photo-2.jpg"], ["/media/1/full", "/media/12/full"],
+    ["Screenshot 10 Jan at 10.11.png", "Screenshot 10 Jan at 10.15.png"], ["The mayor resigns at noon", "The ferry returns on Monday"],
+    [{ file: "a.jpg", caption: "The mayor" }, { file: "b.jpg", caption: "The mayor" }], [["a.jpg"], ["b.jpg"]],
+  ];
+  assert.deepEqual(replacements.filter((replacement) => sentID(...replacement) !== undefined), []);
+});
 
 test("the app's rule gets each value that both sides have changed, and may merge it, pass or throw", () => {
   const versions = { base: { n: 0, seo: { tags: [] } }, mine: { n: 1, seo: { tags: [1] } }, theirs: { n: 0, seo: { tags: [2] } } };

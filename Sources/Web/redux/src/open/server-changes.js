@@ -1,26 +1,32 @@
 // Carries the changes that a server has made to a saved text, such as trimming it or numbering its rows, into a later
 // version of that text. Nobody else has written anything, so there are no conflicts: the user's value wins.
 
+import { isObject } from "../locks/details.js";
 import { hasFields, isDraftJS, isEqualJSON, itemKey, mapFields, ownField } from "../support/json.js";
+import { isEdit, pairEditedRows, pairStoredRows } from "./row-pairs.js";
 
 /** @typedef {(saved: unknown, stored: unknown, mine: unknown) => unknown} Carrier */
 
-/**
- * For each row, the index of the same row in `others`. Equal rows pair first, and the rest in order.
- * @type {(rows: unknown[], others: unknown[]) => (number | undefined)[]}
- */
-function pairRows(rows, others) {
-  /** @type {Map<string, number[]>} */
-  const places = new Map();
-  for (let index = others.length - 1; index >= 0; index -= 1) {
-    const key = itemKey(others[index]);
-    const equalRows = places.get(key) ?? [];
-    equalRows.push(index);
-    places.set(key, equalRows);
+/** @type {(saved: unknown[], stored: unknown[], mine: unknown[]) => unknown[]} */
+function fillRows(saved, stored, mine) {
+  const storedPlaces = pairStoredRows(saved, stored);
+  const known = [...saved, ...mine];
+  /** @type {Map<string, Set<string>>} */
+  const knownValues = new Map();
+  /** @type {(name: string, value: unknown) => boolean} whether a row has it already, so that it may be that row's id */
+  function isTaken(name, value) {
+    const values = knownValues.get(name) ?? new Set(known.map((row) => itemKey(ownField(row, name))));
+    knownValues.set(name, values);
+    return values.has(itemKey(value));
   }
-  const pairs = rows.map((row) => places.get(itemKey(row))?.pop());
-  const unpaired = [...places.values()].flat().sort((one, other) => other - one);
-  return pairs.map((index) => index ?? unpaired.pop());
+  const rows = [...mine];
+  for (const [savedPlace, place] of pairEditedRows(saved, mine)) {
+    const row = mine[place];
+    const filled = fillMissing(saved[savedPlace], stored[storedPlaces.get(savedPlace) ?? -1], row);
+    rows[place] = filled === row || !hasFields(filled) ? filled : mapFields([filled], (name) =>
+      (filled[name] === ownField(row, name) || isTaken(name, filled[name]) ? ownField(row, name) : filled[name]));
+  }
+  return rows;
 }
 
 /** @type {(saved: unknown, stored: unknown, mine: unknown, carry: Carrier) => unknown} */
@@ -28,12 +34,7 @@ function carryParts(saved, stored, mine, carry) {
   if (hasFields(saved) && hasFields(stored) && hasFields(mine) && !isDraftJS(mine)) {
     return mapFields([stored, mine], (name) => carry(ownField(saved, name), ownField(stored, name), ownField(mine, name)));
   }
-  if (!Array.isArray(saved) || !Array.isArray(stored) || !Array.isArray(mine)) return mine;
-  const storedPlaces = pairRows(saved, stored);
-  return pairRows(mine, saved).map((place, index) => {
-    if (place === undefined || storedPlaces[place] === undefined) return mine[index];
-    return fillMissing(saved[place], stored[storedPlaces[place]], mine[index]);
-  });
+  return Array.isArray(saved) && Array.isArray(stored) && Array.isArray(mine) ? fillRows(saved, stored, mine) : mine;
 }
 
 /**
@@ -46,6 +47,17 @@ function fillMissing(saved, stored, mine) {
 }
 
 /**
+ * If the user has replaced one of an object's values, such as a picture's file, it gets nothing that the server has added.
+ * @type {Carrier}
+ */
+function carryField(saved, stored, mine) {
+  const carried = withServerChanges(saved, stored, mine);
+  if (!hasFields(saved) || !hasFields(mine) || !hasFields(carried)) return carried;
+  const isSame = Object.entries(saved).every(([name, value]) => isObject(value) || isEdit(value, ownField(mine, name)));
+  return isSame ? carried : mapFields([mine], (name) => (mine[name] === null ? null : ownField(carried, name)));
+}
+
+/**
  * @param {unknown} saved the form's text in a save
  * @param {unknown} stored what the server has made of it
  * @param {unknown} mine another version of the form's text
@@ -53,5 +65,5 @@ function fillMissing(saved, stored, mine) {
  */
 export function withServerChanges(saved, stored, mine) {
   if (isEqualJSON(saved, stored)) return mine;
-  return isEqualJSON(mine, saved) ? stored : carryParts(saved, stored, mine, withServerChanges);
+  return isEqualJSON(mine, saved) ? stored : carryParts(saved, stored, mine, carryField);
 }

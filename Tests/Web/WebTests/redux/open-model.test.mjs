@@ -1,5 +1,5 @@
-// Three tabs of two editors use `byline.open` at random: they type, delete paragraphs and rows, save, publish and crash.
-// Loads and saves are slow, fail or lose their answers, and the server normalizes what it stores.
+// Three tabs of two editors use `byline.open` at random: they type, delete and replace, save, publish and crash.
+// Loads and saves are slow, fail or lose their answers, and the server trims what it stores, and sorts and drops rows.
 // BYLINE_MODEL_SEEDS sets the number of seeds.
 //
 // BYLINE_MODEL_RECORDS names a folder that gets each seed's requests and snapshots. To check that a change keeps the
@@ -21,9 +21,12 @@ const steps = 60;
 const lineFields = ["title", "lead"];
 const paragraphsOf = ({ body }) => body.split("\n\n").filter(Boolean);
 
-/** Every word is typed only once in a day. */
+/** Every word is typed only once in a day. The order of the rows does not count, because the server may change it. */
 const wordsOf = (text) =>
-  (text ? [text.title, text.lead, text.body, ...text.rows.map(({ name }) => name)].join(" ").split(/\s+/).filter(Boolean) : []);
+  (text ? [text.title, text.lead, text.body, ...text.rows.map(({ name }) => name).sort()].join(" ").split(/\s+/).filter(Boolean) : []);
+
+/** Typing in a row never changes its first word. */
+const firstWord = ({ name }) => name.split(" ")[0];
 
 /** One page. It has reviewed each text that its form showed when the user typed or asked for a save. */
 class Tab {
@@ -49,18 +52,22 @@ class Day {
   /** The words of each press of Publish that has not been sent, by its intent. */
   presses = new Map();
   lastID = 0;
+  /** The first word of the row that has each id. */
+  owners = new Map();
   faults = [];
   log = [];
   record = new ModelRecord();
   counts = {
     saves: 0, autosaves: 0, publications: 0, failedPublications: 0, merges: 0, paragraphMerges: 0, partialConflicts: 0,
-    drafts: 0, deletions: 0,
+    drafts: 0, deletions: 0, replacedRows: 0, continuedRows: 0,
   };
   isCalm = false;
 
   constructor(seed) {
     this.random = randomFrom(seed);
     this.returnsText = seed % 3 > 0;
+    this.sortsRows = seed % 5 < 2;
+    this.dropsBlankRows = seed % 7 < 4;
   }
 
   pick(items) { return items[this.random(items.length)]; }
@@ -81,10 +88,13 @@ class Day {
     return { text, revision };
   }
 
-  /** Trims each field, gives each new row an id, and counts the words. */
+  /** Trims each field and row, gives each new row an id, and counts the words. */
   store(text, writer) {
     const trimmed = Object.fromEntries(lineFields.map((field) => [field, text[field].trim()]));
-    const rows = text.rows.map(({ id, name }) => ({ id: id ?? ++this.lastID, name }));
+    const rows = text.rows.filter(({ name }) => name || !this.dropsBlankRows)
+      .map(({ id, name }) => ({ id: id ?? ++this.lastID, name: name.trim() }));
+    if (this.sortsRows) rows.sort((one, other) => one.id - other.id);
+    for (const row of rows) if (row.name) this.owners.set(row.id, firstWord(row));
     const words = wordsOf(text);
     this.stored = { text: { ...trimmed, body: text.body.trim(), rows, length: words.length }, revision: this.stored.revision + 1, ...writer };
     words.forEach((word) => this.everStored.add(word));
@@ -108,7 +118,11 @@ class Day {
     this.fault("deleted words returned", words.filter((word) => isBack(word) && !this.unconfirmed.has(word)));
     this.fault("a save doubled", words.filter((word, place) => words.indexOf(word) !== place));
     const knowsID = (name) => this.returnsText && this.typed.has(name) && !this.unconfirmed.has(name);
-    this.fault("rows lost their ids", text.rows.filter(({ id, name }) => id === null && knowsID(name)).map(({ name }) => name));
+    this.fault("rows lost their ids", text.rows.filter(({ id }) => id === null).map(firstWord).filter(knowsID));
+    const ids = text.rows.flatMap(({ id }) => id ?? []);
+    this.fault("a save doubled ids", ids.filter((id, place) => ids.indexOf(id) !== place));
+    const hasForeignID = (row) => this.owners.has(row.id) && this.owners.get(row.id) !== firstWord(row);
+    this.fault("rows got the ids of others", text.rows.filter(hasForeignID).map(({ id }) => id));
   }
 
   async save(tab, form, text, permit) {
@@ -145,22 +159,30 @@ class Day {
     });
   }
 
-  /** Adds the word, with a space that the server may trim, or deletes a paragraph or a row. */
+  /** Adds the word, with a space that the server may trim, or deletes a paragraph, or deletes or replaces a row. */
   edit(text, word, desk) {
     const paragraphs = paragraphsOf(text);
     const rows = [...text.rows];
     const field = this.pick(lineFields);
     const place = this.random(paragraphs.length);
+    const rowPlace = this.random(rows.length);
     const edits = {
       field: () => { text = { ...text, [field]: `${text[field]} ${word} ` }; },
       paragraph: () => paragraphs.splice(place, 1, `${paragraphs[place] ?? ""} ${word} `),
       newParagraph: () => paragraphs.splice(place, 0, word),
-      newRow: () => rows.splice(this.random(rows.length + 1), 0, { id: null, name: word }),
+      newRow: () => rows.splice(this.random(rows.length + 1), 0, { id: null, name: `${word} ` }),
+      blankRow: () => rows.splice(this.random(rows.length + 1), 0, { id: null, name: "" }),
+      row: () => {
+        const [row = { id: null, name: "" }] = rows.slice(rowPlace);
+        rows[rowPlace] = { ...row, name: `${row.name} ${word} `.trimStart() };
+        if (row.id === null) this.counts.continuedRows += 1;
+      },
+      replaceRow: () => { this.counts.replacedRows += rows.splice(rowPlace, 1, { id: null, name: word }).length; },
       deleteParagraph: () => paragraphs.splice(place, 1),
-      deleteRow: () => rows.splice(this.random(rows.length), 1),
+      deleteRow: () => rows.splice(rowPlace, 1),
     };
     const before = wordsOf(text);
-    edits[this.pick(["field", "paragraph", ...Object.keys(edits)])]();
+    edits[this.pick(["field", "paragraph", "paragraph", "row", ...Object.keys(edits)])]();
     const edited = { ...text, body: paragraphs.join("\n\n"), rows };
     for (const gone of before.filter((one) => !wordsOf(edited).includes(one))) {
       this.deleted.set(gone, new Set([...this.deleted.get(gone) ?? [], desk]));
@@ -172,7 +194,8 @@ class Day {
   type(tab) {
     if (!tab.now.mayType) return;
     const { desk, form } = tab;
-    const word = `w${this.typed.size}`;
+    // The full stop keeps a word from being the beginning of another one.
+    const word = `w${this.typed.size}.`;
     const text = this.edit(tab.now.text, word, desk);
     if (wordsOf(text).includes(word)) {
       this.typed.set(word, { desk, form });
@@ -204,7 +227,7 @@ class Day {
     const tab = tabs[place];
     const { desk } = tab;
     const write = () => {
-      this.store(this.edit(this.stored.text, `i${this.stored.revision}`));
+      this.store(this.edit(this.stored.text, `i${this.stored.revision}.`));
       return this.stored.revision;
     };
     const moves = {
@@ -278,6 +301,8 @@ async function play(seed) {
       day.fault("typed words were lost", [...day.typed.keys()].filter(isLost));
     }
   }, { serverChecksBase: seed % 2 === 0 });
+  // A load may outlast the day by up to a minute, and must not use up an id of the next one.
+  await pass(61_000);
   return day;
 }
 

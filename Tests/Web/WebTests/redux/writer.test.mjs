@@ -211,6 +211,21 @@ for (const serverChecksBase of [false, true]) {
     has(form, { isUnsaved: false, generation: 1 });
   });
 
+  scene("a waiting Publish sends a row with its id, although the user has replaced that row since", async ({ cms, ada }) => {
+    let lastID = 0;
+    cms.stored.text = { rows: [] };
+    cms.normalize = ({ rows }) => ({ rows: rows.map((row) => ({ ...row, id: row.id ?? ++lastID })) });
+    const form = await openEditable(ada);
+    type(form, { rows: [{ name: "Politics" }] });
+    const held = cms.hold();
+    await form.save();
+    form.beginSave({ intent: "publish" });
+    type(form, { rows: [{ name: "Sport" }] });
+    cms.resume();
+    await settled(held[0]());
+    assert.deepEqual([cms.stored.text.rows, form.now.text.rows], [[{ id: 1, name: "Politics" }], [{ name: "Sport" }]]);
+  });
+
   scene("unbroken typing is saved after ten times the pause", async ({ cms, ada }) => {
     const form = await openEditable(ada, { autosave: 1000 });
     for (let key = 1; key <= 50; key += 1) {

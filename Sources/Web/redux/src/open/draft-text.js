@@ -175,7 +175,11 @@ export class DraftText {
 
   /** @param {TextState} state */
   #enterFromCMS(state) {
-    for (const save of this.waiting) save.mine = withServerChanges(this.state?.mine, state.mine, save.mine);
+    const { base = state.base, mine } = this.state ?? {};
+    // A waiting text may have a row that the form no longer has, so it takes the server's changes from the base first.
+    for (const save of this.waiting) {
+      save.mine = withServerChanges(outgoingText({ base, mine }), state.mine, outgoingText({ base, mine: save.mine }));
+    }
     this.#enter(state);
   }
 

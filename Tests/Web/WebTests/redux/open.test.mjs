@@ -380,6 +380,25 @@ scene("an opening says that the last holder has left unsaved changes, until the 
   has(await ada.open(), { message: "Unsaved changes by Linus remain on Linus's." });
 });
 
+scene("a reserved story reports the last holder's unsaved changes only until the user has saved it", async ({ ada, linus }) => {
+  const earlier = await ada.open();
+  earlier.setText("Before the hand-over.");
+  await earlier.save();
+  await earlier.close();
+  linus.claim("budget");
+  linus.release("budget", { unsaved: true });
+  ada.member.claim("budget", { reserve: true });
+  const warnings = [];
+  for (const text of ["Before the hand-over.", "Second.", "Third.", "Third."]) {
+    const form = await ada.open();
+    warnings.push(form.now.message.includes("remain on"));
+    form.setText(text);
+    await form.save();
+    await form.close();
+  }
+  assert.deepEqual(warnings, [true, true, false, false]);
+});
+
 scene("user is required, except for reading", async ({ ada }) => {
   for (const user of [undefined, null, "", { id: 1 }]) {
     await assert.rejects(ada.open({ user }), { name: "TypeError", message: /pass a constant if the app has no logins/ });

@@ -315,12 +315,14 @@ function followStore(before, facts) {
 }
 
 /**
- * A hand-over without unsaved changes is no news to a user who has only just opened the article.
+ * A hand-over without unsaved changes is no news to a user who has only just opened the article. Nor is any hand-over
+ * once the user has saved under this lock, which may outlast many openings.
  * @type {(state: LockState, facts: LockFacts) => LockState}
  */
 function reportFirstHandover(state, { open }) {
-  const handover = open?.lock?.handover;
-  const isNews = handover && !handover.from.self && ["unsaved", "possiblyUnsaved"].includes(handover.state);
+  const { handover, lastRevision, since = "" } = open?.lock ?? {};
+  const hasSaved = lastRevision?.by.self && Date.parse(lastRevision.at) > Date.parse(since);
+  const isNews = handover && !hasSaved && !handover.from.self && ["unsaved", "possiblyUnsaved"].includes(handover.state);
   return addNotices({ ...state, awaitsHandover: false }, { handover: isNews ? handoverText(handover) : undefined });
 }
 

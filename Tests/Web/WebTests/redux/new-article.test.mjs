@@ -54,6 +54,21 @@ scene("a new article's draft survives a crash without a daemon, and ends with th
   has(await open(byline), { text: template, mayType: true, draft: null });
 });
 
+for (const [moment, delay] of [["during", 50], ["after", 500]]) {
+  scene(`the user is told of words that an editor reports ${moment} the creation`, async ({ creations, open }) => {
+    const form = await open();
+    form.setText(typed);
+    form.beginSave();
+    await pass(delay);
+    form.setText({ ...typed, body: "It returns on Monday." });
+    await pass(1000);
+    assert.deepEqual(creations.map(({ text }) => text), [typed]);
+    has(form, { isUnsaved: true, message: "The article was created without your last changes: copy them into it." });
+    await form.close();
+    assert.equal((await open()).now.draft.text.body, "It returns on Monday.");
+  });
+}
+
 scene("a failed creation keeps the text, and is repeated only by a press", async ({ creations, failures, open }) => {
   const form = await open();
   const error = new Error("the title is required");

@@ -27,11 +27,15 @@ export class NewArticle {
 
   /**
    * The form is read-only during the save, because later typing would not reach the article that it creates.
-   * @param {{awaitsText: boolean, isReady: boolean}} progress `isReady` if the text is loaded and no save is running
+   * An editor may still report earlier typing late.
+   * @param {{awaitsText: boolean, isReady: boolean, isUnsaved: boolean}} progress `isReady` if the text is loaded and no
+   *   save is running
    * @returns {Omit<LockView, "state"> & Pick<ArticleSnapshot, "state">}
    */
-  view({ awaitsText, isReady }) {
-    if (this.isCreated) return { state: "reading", text: "" };
+  view({ awaitsText, isReady, isUnsaved }) {
+    if (this.isCreated) {
+      return { state: "reading", text: isUnsaved ? t("The article was created without your last changes: copy them into it.") : "" };
+    }
     if (awaitsText) return { state: "waiting", text: t("Loading the text…"), isBrief: true };
     return { state: isReady ? "editing" : "waiting", text: "" };
   }

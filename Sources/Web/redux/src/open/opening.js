@@ -353,7 +353,8 @@ export class Opening {
     const awaitsText = !this.text.state && !this.#loadFailure;
     if (this.isReader) return readingView(this.#parts.store.state, this.#article, awaitsText);
     const isReady = this.text.state !== undefined && !this.writer.saving;
-    return this.#newArticle?.view({ awaitsText, isReady }) ?? this.#control?.view ?? { state: "waiting", text: "" };
+    const { isUnsaved } = this.text;
+    return this.#newArticle?.view({ awaitsText, isReady, isUnsaved }) ?? this.#control?.view ?? { state: "waiting", text: "" };
   }
 
   #update = () => {

@@ -169,6 +169,42 @@ scene("a stored draft returns except for the field that conflicts, and never twi
   has(form, { draft: null });
 });
 
+for (const reopens of [false, true]) {
+  scene(`fields that conflict one after the other make one draft${reopens ? ", also in a later opening" : ""}`, async ({ cms, ada, linus }) => {
+    const [base, mine] = [{ title: "A", body: "B" }, { title: "My title", body: "My body" }];
+    cms.stored.text = base;
+    let form = await ada.open();
+    form.setText(mine);
+    cms.failures.save.push("status 500");
+    linus.take("budget");
+    await pass(3000);
+    await saveAs(linus, cms, { title: "A", body: "His body" });
+    if (reopens) await form.close();
+    await saveAs(linus, cms, { title: "His title", body: "His next body" });
+    if (reopens) form = await reopen(ada);
+    for (let visit = 0; visit < 2; visit += 1) {
+      const { draft } = form.now;
+      assert.deepEqual([draft.text, draft.base, [...draft.conflicts].sort()], [mine, base, ["body", "title"]]);
+      await form.close();
+      form = await reopen(ada);
+    }
+    await form.press("discard");
+    has(form, { draft: null, text: cms.stored.text });
+  });
+}
+
+scene("two versions of one field stay two drafts", async ({ cms, ada }) => {
+  cms.stored.text = { title: "A", body: "B" };
+  for (const body of ["One", "Two"]) {
+    await typeAndCrash(ada, { title: "A", body });
+    cms.write({ title: "A", body: `After ${body}` });
+  }
+  const form = await reopen(ada);
+  assert.equal(form.now.draft.text.body, "Two");
+  await form.press("discard");
+  assert.equal(form.now.draft.text.body, "One");
+});
+
 scene("a draft knows the save that was on its way when the tab crashed", async ({ cms, ada }) => {
   const form = await ada.open();
   cms.hold();

@@ -6,8 +6,8 @@ import { isEqualJSON, jsonCopy } from "../support/json.js";
 import { FormValue } from "./form-value.js";
 import { withServerChanges } from "./server-changes.js";
 import {
-  afterRevert, afterSending, afterStoring, afterTyping, outgoingText, rebase, recognizedAsOwn, showingNormalized,
-  storedText, unchangedState,
+  afterRevert, afterSending, afterStoring, afterTyping, joinedDrafts, outgoingText, rebase, recognizedAsOwn,
+  showingNormalized, storedText, unchangedState,
 } from "./text-state.js";
 
 /** @import { ArticleDraft } from "../../byline-redux.js" */
@@ -238,10 +238,10 @@ export class DraftText {
     this.#key = this.#replaceRecord(this.#key, isUnsaved ? { base, mine, sent } : undefined);
   }
 
-  /** @type {(key: string | undefined, texts: Texts | undefined) => string | undefined} the new record's key */
-  #replaceRecord(key, texts) {
+  /** @type {(key: string | undefined, texts: Texts | undefined, at?: number) => string | undefined} the new record's key */
+  #replaceRecord(key, texts, at = this.#changedAt) {
     const { id, title } = this.#host;
-    return this.#store.replace(this.#id, key, texts && { owner: this.#owner, id, title: title(), at: this.#changedAt, texts });
+    return this.#store.replace(this.#id, key, texts && { owner: this.#owner, id, title: title(), at, texts });
   }
 
   /** @type {(draft: {key: string | undefined, texts: Texts, at: number}, conflicts?: string[]) => void} */
@@ -265,6 +265,23 @@ export class DraftText {
       if (!isEqualJSON(conflicts, draft.shown.conflicts)) draft.shown = { ...draft.shown, conflicts };
       if (state.isUnsaved && mayRestore && !this.isTouched && !this.isUnsaved) this.#restore(draft, rebased);
       if (!state.isUnsaved && !rest) this.discard(draft);
+    }
+    this.#joinDrafts();
+  }
+
+  /** A text whose fields conflict one after the other leaves a draft each time. The later ones have a colleague's fields. */
+  #joinDrafts() {
+    const drafts = this.beside.filter(({ shown }) => shown.conflicts.length > 0).sort((one, other) => one.shown.at - other.shown.at);
+    for (const [place, first] of drafts.entries()) {
+      for (const second of drafts.slice(place + 1)) {
+        const texts = joinedDrafts(first.texts, second.texts);
+        if (!texts) continue;
+        const { at, conflicts } = second.shown;
+        this.beside = this.beside.filter((one) => one !== first);
+        this.#putBeside({ key: this.#replaceRecord(first.key, texts, at), texts, at }, [...first.shown.conflicts, ...conflicts]);
+        this.discard(second);
+        return void this.#joinDrafts();
+      }
     }
   }
 

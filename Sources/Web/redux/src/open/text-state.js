@@ -101,6 +101,27 @@ function conflictingPart({ base, mine, sent }, conflicts) {
   };
 }
 
+/** @type {(texts: Texts, name: string) => boolean} */
+const changesField = ({ base, mine, sent = mine }, name) =>
+  [mine, sent].some((text) => !isEqualJSON(ownField(text, name), ownField(base.text, name)));
+
+/**
+ * Makes one draft of two, unless both change the same field. A field that neither changes has the first one's value.
+ * @type {(first: Texts, second: Texts) => Texts | undefined}
+ */
+export function joinedDrafts(first, second) {
+  const [one, other] = [first, second].map(showingNormalized);
+  const names = Object.keys(Object.assign({}, other.base.text, other.sent, other.mine)).filter((name) => changesField(other, name));
+  if (names.some((name) => changesField(one, name))) return undefined;
+  /** @param {(texts: Texts) => unknown} textOf */
+  const joined = (textOf) =>
+    mapFields([one, other].map(textOf).filter(hasFields), (name) => ownField(textOf(names.includes(name) ? other : one), name));
+  return {
+    base: { text: joined(({ base }) => base.text), revision: one.base.revision }, mine: joined(({ mine }) => mine),
+    sent: (one.sent ?? other.sent) === undefined ? undefined : joined(({ base, sent = base.text }) => sent),
+  };
+}
+
 /**
  * @typedef {object} Rebased
  * @property {TextState} state It has the CMS's value wherever there is a conflict.

@@ -322,7 +322,7 @@ export class Article {
     if (this.session && (isLost || isGivenUp)) {
       const lock = this.#context.lockOf(this.id);
       this.wasGivenUp = isGivenUp;
-      const advice = `${text}. ${this.#needsCopy ? "Keep a copy of your text, and reload" : "Reload"} the article before you edit it`;
+      const advice = `${text}; ${this.#needsCopy ? "keep a copy of your text, and " : ""}reload the article before you edit it`;
       this.#giveUp({ ...notDone("refused", advice), refusal: lock ? "heldByOther" : "superseded", lock }, isLost);
     }
   }

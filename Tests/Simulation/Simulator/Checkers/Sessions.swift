@@ -44,6 +44,8 @@ final class Sessions: Checker {
         /// The articles that the user has requested by hand, and still holds, awaits or can take
         /// back.
         var requestsByHand: Set<ArticleID> = []
+        /// The articles that agents held after the previous command or write.
+        var heldByAgents: Set<ArticleID> = []
 
         func isInUse(by action: Action) -> Bool {
             switch action {
@@ -77,6 +79,12 @@ final class Sessions: Checker {
             default: break
             }
             recordHeldClaims(host, state)
+            switch action {
+            case .command, .written:
+                let claims = host.heldClaims.filter { $0.agent != nil }
+                runs[host.index]?.heldByAgents = Set(claims.map(\.article))
+            default: break
+            }
         default: return
         }
     }
@@ -141,6 +149,7 @@ final class Sessions: Checker {
             let isNew = isNew(claim)
             guard let id = details.session else {
                 if case .claim = command, !details.isUntilOpened { claimedByHand(claim, host) }
+                if case .take = command, claim.agent == nil { takenFromAgent(claim.article, host) }
                 return
             }
             // A merge does not open a lock.
@@ -210,6 +219,17 @@ final class Sessions: Checker {
                 || own.changes?.isByScript == true || isGuestsFile
             runs[host.index]?.owned[article]?.mayStay =
                 own.isReserved || owned.isReceived && isProtected
+        }
+    }
+
+    /// If the user takes an agent's lock over, only the user's sessions can end it.
+    private func takenFromAgent(_ article: ArticleID, _ host: Host) {
+        guard let run = runs[host.index], run.heldByAgents.contains(article) else { return }
+        runs[host.index]?.claimsByHand[article] = nil
+        runs[host.index]?.owned[article]?.isLasting = false
+        for id in run.agents.sorted() { forget(id, article, host) }
+        if runs[host.index]?.owned[article]?.sessions.isEmpty == true {
+            runs[host.index]?.owned[article] = nil
         }
     }
 

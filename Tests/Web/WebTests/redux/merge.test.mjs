@@ -128,6 +128,18 @@ const serverCases = {
     [{ a: "xy" }, { a: "z" }], [{ id: 2, a: "xy" }, { id: 1, a: "z" }]],
   "a picture that was replaced": [{ picture: { file: "a.jpg" } }, { picture: { file: "a.jpg", url: "/a.jpg" } },
     ...Array(2).fill({ picture: { file: "b.jpg" } })],
+  "a replaced picture whose empty address the server had filled in": [
+    { picture: { file: "a.jpg", url: "" } }, { picture: { file: "a.jpg", url: "/a.jpg" } },
+    ...Array(2).fill({ picture: { file: "b.jpg", url: "" } })],
+  "a picture with another alignment": [
+    { picture: { file: "a.jpg", align: "left" } }, { picture: { file: "a.jpg", align: "left", id: 1 } },
+    { picture: { file: "a.jpg", align: "right" } }, { picture: { file: "a.jpg", align: "right", id: 1 } }],
+  "a row with a key, and any other change": [[{ key: "k", a: "Teh", n: 3 }], [{ key: "k", a: "Teh", n: 3, id: 1 }],
+    [{ key: "k", a: "The mayor", n: 4 }], [{ key: "k", a: "The mayor", n: 4, id: 1 }]],
+  "a similar row with another key": [[{ key: "k", a: "Sport" }], [{ key: "k", a: "Sport", id: 1 }],
+    ...Array(2).fill([{ key: "l", a: "Sports" }])],
+  "a sentence that becomes a quote": [[{ kind: "text", a: "We will not resign" }], [{ kind: "text", a: "We will not resign", id: 1 }],
+    [{ kind: "quote", a: "We will not resign" }], [{ kind: "quote", a: "We will not resign", id: 1 }]],
   "a list and a counter beside a value that was replaced": [
     { page: { a: "x", n: 1, rows: [{}] } }, { page: { a: "x", n: 2, rows: [{ id: 1 }] }, id: 7 },
     { page: { a: "y", n: 1, rows: [{}] } }, { page: { a: "y", n: 2, rows: [{ id: 1 }] }, id: 7 }],
@@ -153,7 +165,7 @@ test("a row in which the user keeps typing gets its id", () => {
     ["", "Mayor"], [null, "Mayor"], ["M", "Mayor resigns"], ["Mayor resigns", "May"], ["Myor", "Mayor"], ["resigns", "Mayor resigns"],
     ["Mayor resigns", "Mayor Lee resigns"], ["Mayor resings", "Mayor resigns at noon"], ["<p></p>", "<p>Mayor</p>"],
     ["Myor resigns", "Mayor resigns now"], ["The mayor resigns at noon", "A mayor resigned at noon."], ["市長", "市長が辞任"],
-    ["https://example.co", "https://example.com/a"], [false, true], [paragraph(), paragraph("M")],
+    ["https://example.co", "https://example.com/a"], [false, true], [1, 120], [paragraph(), paragraph("M")],
     [paragraph("Mayor"), paragraph("Mayor ", "resigns")],
   ];
   assert.deepEqual(edits.filter((edit) => sentID(...edit) !== 1), []);

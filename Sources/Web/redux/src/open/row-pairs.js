@@ -43,12 +43,33 @@ function isTypedFrom(before, after) {
  * Whether the user has only filled in, typed or ticked something, and has replaced no value.
  * @type {(before: unknown, after: unknown) => boolean}
  */
-export function isEdit(before, after) {
+function isEdit(before, after) {
   if (before === after || before == null || typeof before === "boolean") return true;
+  if (typeof before === "number") return isTypedFrom(String(before), String(after ?? ""));
   if (typeof before === "string") return typeof after === "string" && isTypedFrom(before.trim(), after.trim());
   if (hasFields(before)) return hasFields(after) && Object.keys(before).every((name) => isEdit(before[name], ownField(after, name)));
   if (!Array.isArray(before) || !Array.isArray(after)) return false;
   return before.length === 0 || before.some((one) => after.some((other) => isEdit(one, other)));
+}
+
+/**
+ * Whether one of an object's own values named a file or an address, and no longer does or names another.
+ * @type {(before: Record<string, unknown>, after: unknown) => boolean}
+ */
+export const replacesFile = (before, after) => Object.entries(before).some(([name, value]) =>
+  typeof value === "string" && fileOrAddress.test(value) && !isEdit(value, ownField(after, name)));
+
+/**
+ * The app's `key` decides if there is one. Otherwise a row that keeps a whole sentence may also change its other values,
+ * such as its kind.
+ * @type {(before: unknown, after: unknown) => boolean}
+ */
+function isSameRow(before, after) {
+  if (!hasFields(before)) return isEdit(before, after);
+  if (before.key) return before.key === ownField(after, "key") && !replacesFile(before, after);
+  const keepsSentence = Object.entries(before).some(([name, value]) =>
+    typeof value === "string" && value.split(/\s+/).length >= sentenceWords && value === ownField(after, name));
+  return keepsSentence && !replacesFile(before, after) || isEdit(before, after);
 }
 
 /** @type {(rows: Row[], keysOf: (row: unknown) => string[]) => Map<string, Row[]>} */
@@ -78,7 +99,7 @@ function editedRows(saved, others) {
   return [...saved].sort((one, other) => itemKey(other.row).length - itemKey(one.row).length).flatMap((one) => {
     const distance = (/** @type {Row} */ { place }) => Math.abs(place - one.place);
     const nearest = [...free].sort((first, second) => distance(first) - distance(second)).slice(0, comparedRows);
-    const edited = nearest.find(({ row }) => isEdit(one.row, row));
+    const edited = nearest.find(({ row }) => isSameRow(one.row, row));
     return edited && free.delete(edited) ? [[one, edited]] : [];
   });
 }

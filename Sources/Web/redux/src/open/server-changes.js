@@ -3,7 +3,7 @@
 
 import { isObject } from "../locks/details.js";
 import { hasFields, isDraftJS, isEqualJSON, itemKey, mapFields, ownField } from "../support/json.js";
-import { isEdit, pairEditedRows, pairStoredRows } from "./row-pairs.js";
+import { pairEditedRows, pairStoredRows, replacesFile } from "./row-pairs.js";
 
 /** @typedef {(saved: unknown, stored: unknown, mine: unknown) => unknown} Carrier */
 
@@ -47,14 +47,13 @@ function fillMissing(saved, stored, mine) {
 }
 
 /**
- * If the user has replaced one of an object's values, such as a picture's file, it gets nothing that the server has added.
+ * If the user has replaced an object's file, the object gets nothing that the server has added or filled in.
  * @type {Carrier}
  */
 function carryField(saved, stored, mine) {
   const carried = withServerChanges(saved, stored, mine);
-  if (!hasFields(saved) || !hasFields(mine) || !hasFields(carried)) return carried;
-  const isSame = Object.entries(saved).every(([name, value]) => isObject(value) || isEdit(value, ownField(mine, name)));
-  return isSame ? carried : mapFields([mine], (name) => (mine[name] === null ? null : ownField(carried, name)));
+  if (!hasFields(saved) || !hasFields(mine) || !hasFields(carried) || !replacesFile(saved, mine)) return carried;
+  return mapFields([mine], (name) => (isObject(mine[name]) ? ownField(carried, name) : mine[name]));
 }
 
 /**

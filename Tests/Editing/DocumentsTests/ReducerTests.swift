@@ -26,6 +26,7 @@ import Testing
             claim: "\(since)-bb",
             since: Timestamp(milliseconds: since), established: true)
         lock.handover = note
+        lock.context = Lock.reporterContext
         return LockAnswer(.held, "", lock: lock)
     }
 

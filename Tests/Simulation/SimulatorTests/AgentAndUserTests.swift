@@ -54,7 +54,11 @@ import Testing
         let session = ada.openAgent(isExclusive: false)
         ada.ask(
             .claim(article, hasSession ? ClaimDetails(session: session) : details, offline: false))
+        if hasSession {
+            ada.ask(.reportChanges(article, ChangeReport(.possiblyUnsaved, session: session)))
+        }
         ada.take(article)
+        #expect(ada.lock(article)?.claim.isUnsaved == false)
         ada.ask(hasSession ? .endSession(session) : .release(article, agent: linter))
         cluster.run(.seconds(5))
         #expect(ada.maySave(article) && grace.lock(article)?.claim.agent == nil)

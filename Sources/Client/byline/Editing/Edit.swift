@@ -30,11 +30,7 @@ extension EditCommand {
             if let loss = await loss(of: lock, through: client) { return notObtained(loss) }
             hearing.yield(.held)
             if let warning = answer.warning { Output.error("byline: warning: \(warning)") }
-            setenv("BYLINE_ARTICLE", article, 1)
-            setenv("BYLINE_TOKEN", "\(lock.token)", 1)
-            setenv("BYLINE_CLAIM", lock.claim, 1)
-            setenv("BYLINE_HOLDER", lock.holder.editor, 1)
-            setenv(DetachedEditor.marker, "\(getpid())", 1)
+            setEnvironment(for: lock)
             let editor = DetachedEditor(command: target.command, id: "\(getpid())")
             if let handover = lock.handover { Output.error("byline: \(handover.text)") }
             let responder = onYield.map {
@@ -45,22 +41,16 @@ extension EditCommand {
                 target.article, home: try home.location(), under: lock, in: session, client: client,
                 isAlone: !wasHeld)
             let isFile = file != nil
-            func claimAgain(context: JSONValue? = nil, untilOpened: Bool) async {
-                let request = LockRequest {
-                    $0.session = session
-                    $0.resume = lock.claim
-                    $0.context = context
-                    $0.untilOpened = untilOpened
-                }
-                _ = try? await client.perform(.claim, article, request)
-            }
-            if isFile, !wasHeld, agent == nil {
+            let needsContext = isFile && !wasHeld && agent == nil
+            let again = LockRequest {
+                $0.session = session
+                $0.resume = lock.claim
                 // Without a context, colleagues would take it for a claim by hand.
-                let context = JSONValue.object(["program": .string("byline edit")])
-                await claimAgain(context: context, untilOpened: isUnopened)
+                if needsContext { $0.context = .object(["program": .string("byline edit")]) }
             }
+            if needsContext, !isUnopened { _ = try? await client.perform(.claim, article, again) }
             let status = await ChildProcess.run(target.command, with: inherited) {
-                if isUnopened { await claimAgain(untilOpened: false) }
+                if isUnopened { _ = try? await client.perform(.claim, article, again) }
             } beside: { child in
                 let monitor = LockMonitor(
                     lock: lock, options: self, child: child, client: client, responder: responder,
@@ -78,6 +68,14 @@ extension EditCommand {
             }
             return status
         }
+    }
+
+    private func setEnvironment(for lock: Lock) {
+        setenv("BYLINE_ARTICLE", lock.article, 1)
+        setenv("BYLINE_TOKEN", "\(lock.token)", 1)
+        setenv("BYLINE_CLAIM", lock.claim, 1)
+        setenv("BYLINE_HOLDER", lock.holder.editor, 1)
+        setenv(DetachedEditor.marker, "\(getpid())", 1)
     }
 
     private func obtain(

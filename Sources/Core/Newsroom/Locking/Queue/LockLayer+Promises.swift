@@ -16,7 +16,6 @@ extension LockLayer {
     /// Returns the promised time until it has passed, or the lock or the wait has ended.
     public func promisedTime(for request: WaitEntry) -> WallTime? {
         guard !promises.isEmpty, let lock = lockID(of: request.article) else { return nil }
-        // order-free: a wait request has at most one
         return promises.first { $0.wait == request.id && $0.lock == lock && $0.time > now.wall }?
             .time
     }

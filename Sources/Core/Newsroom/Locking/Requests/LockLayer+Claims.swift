@@ -64,7 +64,9 @@ extension LockLayer {
                 article, restoringLostClaim(of: article, in: details), naming: last, &out)
         }
         if lock.member == member {
-            if details.session == nil, details.agent == nil { takeFromOwnAgent(lock, &out) }
+            if details.session == nil, details.agent == nil, !details.takesBack {
+                takeFromOwnAgent(lock, &out)
+            }
             join(lock, details, &out)
         } else if peers.isOutOfReach(lock.member) && !offline
             && !continuesOnThisDevice(from: lock, details)

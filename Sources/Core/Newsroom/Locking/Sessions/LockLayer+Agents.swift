@@ -65,9 +65,15 @@ extension LockLayer {
         let users = usersSessions(with: mine)
         let agents = sessionTable.sessions(with: mine.article).filter { !users.contains($0) }
         let lifetime: Lifetime = users.isEmpty ? .untilOpened : .whileOpen
-        setOwners(ClaimOwners(lifetime, sessions: users), of: mine.article, &out)
-        passToUser(mine.article, &out)
-        for id in agents { out.add(.notify(.moved(mine.article, of: id, to: .nowhere))) }
+        let article = mine.article
+        // The agent's sessions stay owners for now, so that closing them ends their reports too.
+        setOwners(ClaimOwners(lifetime, sessions: agents + users), of: article, &out)
+        for id in agents {
+            _ = close(article, in: id, &out)
+            out.add(.notify(.moved(article, of: id, to: .nowhere)))
+        }
+        passToUser(article, &out)
+        setOwners(ClaimOwners(lifetime, sessions: users), of: article, &out)
     }
 
     /// Returns whether a lock is the user's, or an agent's that the user has opened.

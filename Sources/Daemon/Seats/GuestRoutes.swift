@@ -90,8 +90,8 @@ struct GuestRoutes: PageGate {
 
     private static func notAllowed(_ origin: String) -> APIError {
         .forbidden(
-            "pages of \"\(origin.prefix(64))\" may not use a guest account; to allow them, add the origin "
-                + "to the setting `allow-origin` on the machine that hosts it")
+            "pages of \"\(origin.prefix(64))\" may not use a guest account; to allow them, add the "
+                + "origin to the setting `allow-origin` on the machine that hosts it")
     }
 
     // MARK: Signing in

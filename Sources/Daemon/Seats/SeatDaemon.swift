@@ -49,7 +49,8 @@ actor SeatDaemon {
         guard requests < SeatLimits.requestsPerSeat else {
             throw APIError(.limit) {
                 $0.t(
-                    "Your guest account has reached its limit of {limit} connections. Close some tabs.",
+                    "Your guest account has reached its limit of {limit} connections. Close some "
+                        + "tabs.",
                     ["limit": "\(SeatLimits.requestsPerSeat)"])
             }
         }

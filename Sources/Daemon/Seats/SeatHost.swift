@@ -147,8 +147,9 @@ package actor SeatHost: Service {
             return
         }
         throw APIError.forbidden(
-            "guest accounts need the policy advisory: under quorum every member votes, so this machine "
-                + "would hold its guests' votes too. Give each colleague a machine with Byline")
+            "guest accounts need the policy advisory: under quorum every member votes, so this "
+                + "machine would hold its guests' votes too. Give each colleague a machine with "
+                + "Byline")
     }
 
     private func restart(with settings: GatewaySettings?) async throws {

@@ -40,8 +40,8 @@ actor SeatTable {
         guard !view.status.cutOff else {
             throw APIError(.unavailable) {
                 $0.t(
-                    "The machine that hosts your guest account is offline, so a colleague may be editing "
-                        + "too. Wait until it is back.")
+                    "The machine that hosts your guest account is offline, so a colleague may be "
+                        + "editing too. Wait until it is back.")
             }
         }
         return (seat, view)
@@ -139,14 +139,16 @@ actor SeatTable {
         guard store.registry.seat(called: name) == nil, !changing.contains(name.lowercased()) else {
             throw APIError(.failed) {
                 $0.t(
-                    "{name} already has a guest account. Make a new link for it, or choose another name.",
+                    "{name} already has a guest account. Make a new link for it, or choose another "
+                        + "name.",
                     ["name": name])
             }
         }
         guard store.registry.seats.count + changing.count < SeatLimits.seats else {
             throw APIError(.limit) {
                 $0.t(
-                    "This machine already hosts {limit} guest accounts. Remove one, or use another machine.",
+                    "This machine already hosts {limit} guest accounts. Remove one, or use another "
+                        + "machine.",
                     ["limit": "\(SeatLimits.seats)"])
             }
         }
@@ -171,7 +173,8 @@ actor SeatTable {
         guard let seat = registry.seat(called: name.normalFormC) else {
             throw APIError(
                 .noEditor,
-                "this machine has no guest account for \"\(name.prefix(64))\"; see `byline seats list`"
+                "this machine has no guest account for \"\(name.prefix(64))\"; see "
+                    + "`byline seats list`"
             )
         }
         try store.change { $0.revoke(seat.member) }

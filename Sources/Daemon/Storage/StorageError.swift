@@ -48,9 +48,11 @@ extension StorageError: CustomStringConvertible {
             "no newsroom in \(home): run `byline init` or `byline join` first, or choose another "
                 + "data directory with --home"
         case .holdsNewsroom(let home, let newsroom):
-            "\(home) already belongs to the newsroom \(newsroom): choose another data directory with --home"
+            "\(home) already belongs to the newsroom \(newsroom): choose another data directory "
+                + "with --home"
         case .notADirectory(let path):
-            "\(path) is not a directory: move that file aside, or choose another data directory with --home"
+            "\(path) is not a directory: move that file aside, or choose another data directory "
+                + "with --home"
         case .exposed(let file): file.description
         case .locked(let home, let pid):
             "\(home) is in use by \(pid.map { "the process \($0)" } ?? "another process"): "
@@ -58,7 +60,8 @@ extension StorageError: CustomStringConvertible {
         case .lockedElsewhere(let home, let machine):
             """
             \(home) is in use on \(machine), and serves one machine at a time: log out there, or \
-            choose a data directory on a local disk with --home, and join with a code from `byline invite`
+            choose a data directory on a local disk with --home, and join with a code from \
+            `byline invite`
             """
         case .file(let error): Self.description(of: error)
         case .keyMissing(let path): "the identity key \(path) is missing: \(Self.recoverKey)"
@@ -73,7 +76,8 @@ extension StorageError: CustomStringConvertible {
             "\(path) belongs to the member \(holds), not to the identity key beside it: "
                 + "restore a matching database and key"
         case .otherNewsroom(let path, let holds):
-            "\(path) belongs to the newsroom \(holds): select that newsroom's data directory with --home"
+            "\(path) belongs to the newsroom \(holds): select that newsroom's data directory with "
+                + "--home"
         case .empty(let path):
             "\(path) is empty: if `byline init` or `byline join` was interrupted, run it again. "
                 + "Otherwise it is damaged. \(Self.recoverDatabase)"
@@ -139,8 +143,8 @@ extension StorageError: CustomStringConvertible {
         + "`byline recover` and the newsroom's recovery code"
 
     private static let recoverKey =
-        "restore it from a backup, or move the whole data directory aside and run `byline join` with a new "
-        + "code. \(withoutAdmin)"
+        "restore it from a backup, or move the whole data directory aside and run `byline join` "
+        + "with a new code. \(withoutAdmin)"
 
     private static let recoverDatabase =
         "Nothing was changed, and the identity key is untouched. Move that file (with its -wal "

@@ -27,7 +27,7 @@ function articleText({ event, article = "", lock, to, line = [] }) {
     case "offered":
       return isOwn ? t("You are offered {article}.", values) : t("{name} is offered {article}.", values);
     case "restored":
-      return isOwn ? t("{article} is yours.", values) : t("{name} is back with {article}.", values);
+      return isOwn ? t("{article} is yours.", values) : t("{name} is online again, and still holds {article}.", values);
     case "orphaned":
       return t("{article} is held by {name}, who is offline.", { ...values, name: words.holder(who) });
     case "released":

@@ -85,8 +85,8 @@ function show(found, map) {
     make("li", { class: fault && "fault", text: words.sentence(editorText ?? text) })));
   const hasSymbols = (map?.length ?? 0) > inWords || narrow.matches;
   const caption = hasSymbols
-    ? t("Each cell shows how messages reach the machine on the left from the one with the number above.")
-    : t("Each row shows how that member hears the others.");
+    ? t("The machines in the columns send, and those in the rows receive.")
+    : t("Each row shows how that machine receives messages from the others.");
   setText(byID("link-caption"), map ? caption : "");
   fill("link-table", map ? [table(map, hasSymbols)] : []);
   fill("link-legend", map ? legend(map, hasSymbols) : []);

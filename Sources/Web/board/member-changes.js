@@ -53,7 +53,7 @@ export function openRename(self, members) {
 
 const promotionFacts = [
   t("To undo this, you have to remove the member."),
-  t("Keep the recovery sheet. A new admin needs it to remove an earlier admin's lost machine."),
+  t("Keep the recovery sheet. If your machine is lost, the new admin needs the sheet to remove it."),
 ];
 
 /**

@@ -57,7 +57,7 @@ import Testing
         #expect(forProgram == "Ada on desk saved it")
         #expect(forEditor == "Zapisane przez: Ada.")
         let clauses = Wording.terminal.t("Byline kept {note}. Use Save As.", ["note": "A. B"])
-        #expect(clauses == "Byline kept A. B; use Save As")
+        #expect(clauses == "Byline kept A. B. Use Save As")
     }
 
     @Test func `the locale's variables have gettext's precedence`() {

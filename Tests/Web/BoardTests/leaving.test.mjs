@@ -9,7 +9,7 @@ const alone = { member: ada, colleagues: 0, articles: [], unsaved: [], guests: [
 test("a member who leaves is told of her colleagues, articles and guests, if she has any", () => {
   const busy = { ...alone, colleagues: 3, articles: ["News/lead.md"], guests: ["Mia", "Noah"] };
   const text = leftBehind({ ...busy, guestArticles: ["News/mayor.docx"] }).join(" ");
-  assert.match(text, /not protected.*lead\.md.*Mia and Noah.*free: mayor\.docx/);
+  assert.match(text, /without a warning.*lead\.md.*Mia and Noah.*free: mayor\.docx/);
   assert.equal(leftBehind(alone).length, 1);
 });
 

@@ -67,8 +67,8 @@ extension DoctorReport.Finding {
             code: "disk-stalled", severity: .problem, machines: [],
             cause: "The disk that holds \(home) does not answer. Claims and saves may wait for it.",
             fix:
-                "Check the disk, or the file server if the data directory is on one. Do not stop the "
-                + "daemon: it recovers when the disk does. To see the kernel's messages:",
+                "Check the disk, or the file server if the data directory is on one. Do not stop "
+                + "the daemon: it recovers when the disk does. To see the kernel's messages:",
             commands: ["sudo dmesg --level=err,warn"])
         finding.editorText = Wording.editor.text(of: .diskStalled, about: nil)
         return finding

@@ -64,7 +64,7 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
             words.t("More than one version of {article} begins with \"{detail}\".", values)
         case .nothingToCompare: words.t("{article} has no conflict and no other kept version.")
         case .neededByConflict:
-            words.t("An open conflict needs a version of {article}, so none was deleted.")
+            words.t("Nothing was deleted, because {article} has an open conflict.")
         case .noConflict: words.t("{article} has no open conflict.")
         case .noSuchText:
             words.t("\"{detail}\" is not a version in the conflict of {article}.", values)
@@ -98,7 +98,7 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
         case .fileChanged, .noSuchText, .replacesFolder: words.t("Begin again.")
         case .modeNeeded: words.t("Choose how the folder is shared.")
         case .nameNeeded: words.t("Choose one of these names, or a new one.")
-        case .hasOtherName: words.t("To rename it, edit its .byline on every machine.")
+        case .hasOtherName: words.t("To rename it, edit the file .byline in it on every machine.")
         case .noPython: words.t("Install the package python3.")
         case .otherVersion: words.t("Log out and in again to restart Byline.")
         default: nil

@@ -51,13 +51,14 @@ extension Wording {
     /// What the asker is told. It matches what the holder is told.
     package func outlook(forAsker outlook: AskOutlook?) -> String {
         switch outlook ?? .kept {
-        case .passes: t("An agent gives way to a person, so it passes to you in a moment.")
+        case .passes: t("An agent holds it. People come first, so it passes to you in a moment.")
         case .passesIfIdle:
             // Translators: It follows "They have {time} to answer". "They" is one colleague.
             t("If they neither answer nor work on it, it passes to you.")
         case .keptWhileUnsaved:
             t(
-                "Without an answer, the article stays with them, because they may have unsaved changes."
+                "Without an answer, the article stays with them, because they may have unsaved "
+                    + "changes."
             )
         default: t("Without an answer, the article stays with them.")
         }
@@ -199,7 +200,8 @@ extension Wording {
         case (.recipient(nil), _):
             "the recipient of \(article) is no longer a member. Name someone else"
         case (.recipient(let who), _):
-            "\(name(who)) is offline, and so cannot get \(article). Release it, or give it to someone else"
+            "\(name(who)) is offline, and so cannot get \(article). Release it, or give it to "
+                + "someone else"
         case (.enoughGifts(let who, let limit), _):
             "\(name(who)) still has \(limit) articles from you, which is the limit. Release "
                 + "\(article), and ask them to claim it"
@@ -209,7 +211,8 @@ extension Wording {
             "the user of this machine is working on \(article), and an agent cannot share or end "
                 + "that lock. Try again when the user has finished"
         case (_, .pendingOther?):
-            "\(holder(of: answer.lock)) claimed \(article), and is waiting for other machines to confirm that"
+            "\(holder(of: answer.lock)) claimed \(article), and is waiting for other machines to "
+                + "confirm that"
         case (_, .agentMustForce?):
             "\(holding(answer.lock)), and people have priority over agents"
         case (_, .heldBySelf?) where facts.request == .give:

@@ -35,7 +35,8 @@ extension Wording {
         case .moved where isForTerminal:
             return event.goesOn == .here
                 ? "your lock of \(article) has moved back to one of your earlier sessions"
-                : "your lock of \(article) has moved to another of your sessions until that session ends"
+                : "your lock of \(article) has moved to another of your sessions until that "
+                    + "session ends"
         case .moved: return t("{article} has moved to another of your windows.")
         case .revisionForked:
             guard let saves = event.saves, saves.count == 2 else { return nil }
@@ -49,8 +50,8 @@ extension Wording {
             return join([
                 detail(event.conflict == true ? nil : revisions)
                     ?? t(
-                        "You saved {article} at {first} and {name} at {second}, both from the "
-                            + "same version.",
+                        "You saved {article} at {first}, and {name} saved it at {second}. You both "
+                            + "began with the same version.",
                         fork),
                 t("Compare the two, because one may lack the other's changes."),
             ])
@@ -120,8 +121,8 @@ extension Wording {
             t("Unless you answer or work on it within {duration}, it passes to them.", values)
         case .keptWhileUnsaved:
             t(
-                "You keep it, because you may have unsaved changes. When you have finished, hand it "
-                    + "over or close the document.")
+                "You keep it, because you may have unsaved changes. When you have finished, hand "
+                    + "it over or close the document.")
         default: t("You keep it unless you hand it over.")
         }
     }
@@ -214,7 +215,9 @@ extension Wording {
                     + "crash or because the database was replaced. Claim it again.")
         case .removed: t("You lost {article}: this machine is no longer a member of the newsroom.")
         case .ended:
-            t("You lost {article} to a machine that {name} then took out of the newsroom.", winner)
+            t(
+                "You lost {article} to another machine. {name} has since removed that machine.",
+                winner)
         case .undone: t("Byline has released {article}, as you requested before it stopped.")
         default: nil
         }

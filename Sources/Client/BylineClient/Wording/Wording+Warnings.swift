@@ -12,7 +12,8 @@ extension Wording {
         return switch code {
         case .cutOff:
             t(
-                "You are offline, because the hub {name} does not answer. A colleague may be editing too.",
+                "You are offline, because the hub {name} does not answer. A colleague may be "
+                    + "editing too.",
                 ["name": name(of: (member.editor, member.device))])
         case .outdatedMember: t("Byline is too old on the machine of {name}.", who)
         case .unsupportedMember: t("Byline should be updated on the machine of {name}.", who)
@@ -25,11 +26,11 @@ extension Wording {
                     + "confirmed.",
                 who)
         case .clockSkew: t("The clock of the machine of {name} seems to be wrong.", who)
-        case .logicalClock: t("The machine of {name} is out of step with the others.", who)
+        case .logicalClock: t("The machine of {name} may show the wrong holders.", who)
         case .removalLapsed:
             t("The machine of {name} is in the newsroom, although an admin had shut it out.", who)
         case .withdrawalLapsed: t("An invitation that {name} had withdrawn works again.", who)
-        case .overQuota: t("The machine of {name} sends more than Byline accepts.", who)
+        case .overQuota: t("The machine of {name} sends too many updates.", who)
         case .syncStalled: t("This machine is out of sync with the machine of {name}.", who)
         default: nil
         }
@@ -42,7 +43,8 @@ extension Wording {
         case .unsupportedMember: t("Byline should be updated on this machine.")
         case .cutOff, .unknownNetwork: t("You are offline, so a colleague may be editing too.")
         case .votersLost: t("Nobody can claim an article, because too many machines were removed.")
-        case .notVoter: t("This machine does not confirm claims yet. You can still claim articles.")
+        case .notVoter:
+            t("You can claim articles. This machine cannot confirm your colleagues' claims yet.")
         case .excluded: t("This machine is no longer in the newsroom. Ask for a new invitation.")
         case .pendingClaim:
             t("A claim of yours is waiting until most colleagues' machines confirm it.")
@@ -65,13 +67,13 @@ extension Wording {
         case .copiedKey:
             t("This machine and a copy of it use the same key, so their claims are not confirmed.")
         case .clockSkew: t("The clock of this machine seems to be wrong.")
-        case .logicalClock, .syncStalled: t("This machine is out of step with the others.")
+        case .logicalClock, .syncStalled: t("This machine may show the wrong holders.")
         case .inviteOverused:
             t("An invitation was used too often. Check that you know every member.")
         case .removalLapsed:
             t("This machine is in the newsroom, although an admin had shut it out.")
         case .withdrawalLapsed: t("An invitation that you had withdrawn works again.")
-        case .overQuota: t("This machine sends more than Byline accepts.")
+        case .overQuota: t("This machine sends too many updates.")
         case .cannotSync: t("This machine cannot connect to the machine of a colleague.")
         case .diskFailing: t("This machine cannot write to its disk. Free some space.")
         case .historyFailing, .historyUnavailable:

@@ -4,7 +4,7 @@ internal import Languages
 /// Writes messages about one article from codes and fields.
 ///
 /// An editor gets whole sentences in the editor's language, with short names. A terminal gets the
-/// same sentences in English, and more details. Its text has no initial capital and no final period.
+/// same sentences in English, and more details, but no initial capital and no final period.
 package struct Wording: Sendable {
     package typealias Member = (editor: String, device: String)
 

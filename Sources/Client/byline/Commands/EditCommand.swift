@@ -23,9 +23,9 @@ struct EditCommand: AsyncParsableCommand {
 
             If you lose the lock, byline names the new holder on standard error. COMMAND keeps \
             running, unless you pass --on-loss term. While your daemon is unavailable or reaches \
-            too few members, the lock is not confirmed, and someone else may get it. byline reports \
-            when that begins and ends. --on-unverified stop suspends COMMAND until the lock is \
-            confirmed or lost, or you press Ctrl-C.
+            too few members, the lock is not confirmed, and someone else may get it. byline \
+            reports when that begins and ends. --on-unverified stop suspends COMMAND until the \
+            lock is confirmed or lost, or you press Ctrl-C.
 
             With --on-yield, colleagues see the article as possibly unsaved. Before the lock moves \
             to a colleague, byline runs CMD in a shell. CMD has 5 s to save, and must exit with 0 \

@@ -25,7 +25,7 @@ enum HistoryText {
         try Output.table(header.compactMap(\.self), rows)
         let remarks = tenures.compactMap { tenure in
             tenure.end?.remark.map {
-                "The lock of \(tenure.article) ended at \(until(tenure)): \($0).".withoutControls
+                "Remark on \(tenure.article) at \(until(tenure)): \($0).".withoutControls
             }
         }
         if !remarks.isEmpty { try Output.lines([""] + remarks) }
@@ -71,7 +71,7 @@ enum HistoryText {
         case .given: "given to \(by)"
         case .takenOver: "taken by \(by)"
         case .lost: "lost to \(by)"
-        case .succeeded: "passed to \(by)"
+        case .succeeded: "then held by \(by)"
         case .unknown: "unknown"
         default: way.rawValue
         }

@@ -83,7 +83,8 @@ extension LockAnswer {
         let isPersonsLock = lock?.holder.kind == .person && refusal != .pendingOther
         let takeover = NextStep.take(article, isAgent && isPersonsLock ? "--force" : nil)
         let canAnswer = !holderGone && lock?.state == .held
-        let (ask, wait) = (NextStep.ask(for: article), NextStep.wait(for: article))
+        let ask = NextStep.ask(for: article)
+        let wait = NextStep.wait(for: article)
         return switch refusal {
         case .heldByOther? where canAnswer: [ask, wait, takeover]
         case .heldByOther?, .pendingOther?, .keptForOther?: [wait, takeover]

@@ -55,7 +55,8 @@ struct StatusRows {
         if status.cutOff && status.peers == 0 { return "unknown, because you are offline" }
         if status.connectivity == .alone && status.peers == 0, let contact = status.lastContact {
             return
-                "none: you are alone in the office. The last contact was \(Clock.ago(contact, now: Clock.now()))"
+                "none: you are alone in the office. The last contact was "
+                + "\(Clock.ago(contact, now: Clock.now()))"
         }
         let others = status.members - 1
         guard others > 0 else { return "none: you are the only member" }

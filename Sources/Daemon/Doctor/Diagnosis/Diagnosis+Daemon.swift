@@ -65,11 +65,11 @@ extension Diagnosis {
         var finding = Finding(
             .noDaemon,
             cause:
-                "\(seen.home.state) is in use on \(machine), and a data directory serves one machine at a "
-                + "time. Here you neither see your colleagues' locks nor hold any.",
+                "\(seen.home.state) is in use on \(machine), and a data directory serves one "
+                + "machine at a time. Here you neither see your colleagues' locks nor hold any.",
             fix:
-                "Log out on \(machine), and then start the daemon here. Keep the directory where it is, "
-                + "because it has your only key:",
+                "Log out on \(machine), and then start the daemon here. Keep the directory where "
+                + "it is, because it has your only key:",
             commands: [seen.home.startCommand])
         finding.editorText = Wording.editor.homeInUse(on: machine)
         return finding

@@ -18,8 +18,8 @@ extension Diagnosis {
     var copiedKeys: [Finding] {
         // A file server that does not pass locks on makes one home look like two.
         let ifShared = (seen.view == nil ? seen.lastMachine : nil).map {
-            "If this machine shares its data directory with \($0) over the network, there is no copy: keep "
-                + "the directory, and log out there. "
+            "If this machine shares its data directory with \($0) over the network, there is no "
+                + "copy: keep the directory, and log out there. "
         }
         func finding(_ machines: [String], _ cause: String) -> Finding {
             Finding(
@@ -27,9 +27,9 @@ extension Diagnosis {
                 cause: cause + ", because a data directory or a disk was copied. Neither may "
                     + "claim or save while both run.",
                 fix: (ifShared ?? "")
-                    + "On the copy, stop the daemon, move its data directory aside, and run `byline join` "
-                    + "with a new code from `byline invite`. If nobody knows of a copy, an admin "
-                    + "revokes the key with `byline rekey`.")
+                    + "On the copy, stop the daemon, move its data directory aside, and run "
+                    + "`byline join` with a new code from `byline invite`. If nobody knows of a "
+                    + "copy, an admin revokes the key with `byline rekey`.")
         }
         let others = links.filter { $0.cloned && !$0.holder.isSelf }.map { links in
             let hosts = Set(links.addresses.compactMap { Endpoint($0)?.host })

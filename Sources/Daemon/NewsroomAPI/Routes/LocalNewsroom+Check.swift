@@ -87,7 +87,8 @@ extension LocalNewsroom {
             }
         case .orphaned(let view):
             return answer(.orphaned, view) {
-                "\(views.short($0.holder)) is offline. Claim \($0.article), or take it over, before you save it"
+                "\(views.short($0.holder)) is offline. Claim \($0.article), or take it over, "
+                    + "before you save it"
             }
         case .free:
             return CheckAnswer(
@@ -96,7 +97,8 @@ extension LocalNewsroom {
             let lock = views.lock(view)
             return CheckAnswer(
                 .pending,
-                "the claim is waiting for \(Warnings.acks(lock.missing)). Save when you hold the article",
+                "the claim is waiting for \(Warnings.acks(lock.missing)). Save when you hold the "
+                    + "article",
                 lock: lock)
         case .unverified(let view, let uncertainty):
             return CheckAnswer(

@@ -142,7 +142,8 @@ extension Views {
             guard !answers.contains(where: { $0.outcome == .pending }) else {
                 return BatchAnswer(
                     .pending,
-                    "you claimed \(names(items)), but other machines must still confirm that\(delay)",
+                    "you claimed \(names(items)), but other machines must still confirm "
+                        + "that\(delay)",
                     answers: answers)
             }
             let text = "you \(isClaim ? "hold" : "released") \(names(items))\(delay)"

@@ -218,7 +218,8 @@ extension Views {
         case .isAdmin: return .forbidden("\(who) \(who.isSelf ? "are" : "is") an admin already")
         case .isSeat where change == .rekeying:
             return .forbidden(
-                "\(who) is a guest. To sign a guest out, run `byline seats link` on the machine that hosts the account"
+                "\(who) is a guest. To sign a guest out, run `byline seats link` on the machine "
+                    + "that hosts the account"
             )
         case .isSeat:
             return .forbidden(

@@ -59,8 +59,8 @@ struct HomeSwap {
             for directory in [new, staging] { try? directory.removeEmptyDirectory() }
             let problem =
                 error.errno == .improperLink
-                ? "the data directory is a mount point; move its contents into a directory inside it, and "
-                    + "use that one instead"
+                ? "the data directory is a mount point; move its contents into a directory inside "
+                    + "it, and use that one instead"
                 : "\(error.reason); make that possible, and try again"
             throw Obstacle(
                 "nothing has changed, because the old newsroom cannot be moved to \(aside): "

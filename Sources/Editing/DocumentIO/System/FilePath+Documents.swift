@@ -16,7 +16,8 @@ extension FilePath {
         let mount = Mount(of: self)
         guard mount.isSafeToRead || isIdle && mount.access == .whenIdle else {
             throw FileError(
-                "\(self) is on a network share where reading it could make a save fail; copy it yourself"
+                "\(self) is on a network share where reading it could make a save fail; copy it "
+                    + "yourself"
             )
         }
         let read = OwnRead.begin(self)

@@ -18,7 +18,7 @@ package struct MergeProposal {
         }
 
         let article: String
-        /// The revisions of the file, of the other text, and of the version that both were made from.
+        /// The revisions of the file, of the other text, and of the text that both were made from.
         let revision, text, base: String?
         /// Those of the file's text and of the other one.
         let authors: [Author]

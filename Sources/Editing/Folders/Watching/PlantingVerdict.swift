@@ -20,8 +20,8 @@ struct PlantingVerdict {
         if tools.isEmpty, !isConfirmed {
             safe = []
             problem =
-                "the sync tool of \(folder.root) is unknown and may carry lock files, \(consequence); "
-                + "run `\(command)`, which lists what the tool must exclude"
+                "the sync tool of \(folder.root) is unknown and may carry lock files, "
+                + "\(consequence); run `\(command)`, which lists what the tool must exclude"
         }
         for tool in tools where problem == nil {
             safe.formIntersection(tool.safeMarkers)

@@ -9,9 +9,9 @@ struct RestoreCommand: ParsableCommand {
             The copy gets a new name, such as budget.restored-1a2b3c4d.odt. The document itself is \
             never changed. `byline versions` lists the kept versions.
 
-            The copy goes into your home directory instead if the document's directory is missing or \
-            unavailable. It also goes there if your sync tool may ignore the document, so that a \
-            private document does not reach your colleagues under the new name.
+            The copy goes into your home directory instead if the document's directory is missing \
+            or unavailable. It also goes there if your sync tool may ignore the document, so that \
+            a private document does not reach your colleagues under the new name.
 
             EXAMPLES
               byline restore budget.odt 1a2b3c4d

@@ -220,7 +220,7 @@ def test_each_button_works_while_she_is_cut_off(lab, office):
     page.press("Edit anyway")
     page.saves()
 
-    page.open("mayor", UNREACHABLE)
+    page.open("mayor", "Grace may still be editing")
     page.waits_and_stops(UNREACHABLE, "Take over anyway")
     page.photograph("cut-off")
 
@@ -245,7 +245,7 @@ def test_each_button_works_in_a_minority(lab, office):
     with page.second_tab(ada.byline("board")["url"]):
         page.choose("budget", "takeAnyway")
         page.click("dialog [type=submit]", "Take over anyway")
-        page.sees(row("budget"), "waits until most machines confirm it", "no time to save")
+        page.sees(row("budget"), "when most machines agree", "cannot save first")
         page.photograph("minority-board")
         page.click(f"{row('budget')} [data-verb=withdraw]")
         page.sees(row("budget"), "Grace, since", "Wait in line")

@@ -136,6 +136,10 @@ const serverCases = {
     { picture: { file: "a.jpg", align: "right" } }, { picture: { file: "a.jpg", align: "right", id: 1 } }],
   "a row with a key, and any other change": [[{ key: "k", a: "Teh", n: 3 }], [{ key: "k", a: "Teh", n: 3, id: 1 }],
     [{ key: "k", a: "The mayor", n: 4 }], [{ key: "k", a: "The mayor", n: 4, id: 1 }]],
+  "rows with keys, moved far and renumbered": [false, true].flatMap((isMoved) => [false, true].map((hasID) => {
+    const rows = Array.from({ length: 30 }, (_, id) => ({ key: `k${id}`, ...(hasID && { id }) }));
+    return (isMoved ? rows.reverse() : rows).map((row, position) => ({ ...row, position }));
+  })),
   "a similar row with another key": [[{ key: "k", a: "Sport" }], [{ key: "k", a: "Sport", id: 1 }],
     ...Array(2).fill([{ key: "l", a: "Sports" }])],
   "a sentence that becomes a quote": [[{ kind: "text", a: "We will not resign" }], [{ kind: "text", a: "We will not resign", id: 1 }],

@@ -1,5 +1,5 @@
-// Finds the same row in two versions of a list. Nothing names a row's id, so this goes by the values. In doubt, a row
-// stays unpaired: the server then creates it again, whereas a wrong pair would give it another row's id.
+// Finds the same row in two versions of a list, by its field `key` or else by its values. In doubt, a row stays
+// unpaired: the server then creates it again, whereas a wrong pair would give it another row's id.
 
 import { isObject } from "../locks/details.js";
 import { hasFields, itemKey, ownField } from "../support/json.js";
@@ -96,9 +96,14 @@ function equalRows(saved, others) {
  */
 function editedRows(saved, others) {
   const free = new Set(others);
+  const keyOf = (/** @type {unknown} */ row) => itemKey(ownField(row, "key") ?? null);
+  const byKey = groupRows(others, (row) => [keyOf(row)]);
   return [...saved].sort((one, other) => itemKey(other.row).length - itemKey(one.row).length).flatMap((one) => {
     const distance = (/** @type {Row} */ { place }) => Math.abs(place - one.place);
-    const nearest = [...free].sort((first, second) => distance(first) - distance(second)).slice(0, comparedRows);
+    const candidates = ownField(one.row, "key")
+      ? (byKey.get(keyOf(one.row)) ?? []).filter((other) => free.has(other))
+      : [...free];
+    const nearest = candidates.sort((first, second) => distance(first) - distance(second)).slice(0, comparedRows);
     const edited = nearest.find(({ row }) => isSameRow(one.row, row));
     return edited && free.delete(edited) ? [[one, edited]] : [];
   });

@@ -109,8 +109,9 @@ export class Acts {
             [
               paragraph(
                 t(
-                  "No colleague is online, and one of them may have claimed it while you were offline. " +
-                    "Check that you have the latest version.",
+                  "A colleague may have claimed this article while you were offline. Byline cannot check that " +
+                    "now, because no colleague is online. Before you continue, make sure that your version is the " +
+                    "latest.",
                 ),
               ),
             ],
@@ -243,7 +244,10 @@ export class Acts {
     const seen =
       lock?.seenBy &&
       !lock.seenBy.lowerBound &&
-      t("seen by {count} of {total}", { count: lock.seenBy.count, total: lock.seenBy.of });
+      t("online machines that know of this lock: {count} of {total}", {
+        count: lock.seenBy.count,
+        total: lock.seenBy.of,
+      });
     const facts = [
       t("Article {article}", { article }),
       lock && t("token {token}", { token: String(lock.token) }),

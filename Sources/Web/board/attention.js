@@ -262,7 +262,10 @@ export function tourCard({ locks, members, self }, dispatch) {
     return {
       ...card,
       headline: t("Try it: open any article."),
-      advice: t("It becomes yours when you begin to work on it."),
+      advice: t(
+        "Depending on your program, it becomes yours when you open it or when you first change it. If it does " +
+          "not, press Claim.",
+      ),
     };
   return {
     ...card,

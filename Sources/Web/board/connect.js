@@ -46,9 +46,11 @@ async function askEditor(site) {
   const allowed = await request("/v1/board/origins");
   if (!allowed.some(({ origin }) => origin === site.origin)) {
     throw new Error(
-      t("You have not allowed {site} to use Byline. If it is your CMS, add it under Details on your board.", {
-        site: site.host,
-      }),
+      t(
+        "You have not allowed {site} to use Byline. If this site is your newsroom's CMS, choose Byline in the " +
+          "application menu. Then open Details, and press “Allow a site”.",
+        { site: site.host },
+      ),
     );
   }
   const connect = () =>

@@ -25,7 +25,9 @@ function articleText({ event, article = "", lock, to, line = [] }) {
     case "taken":
       return isOwn ? t("You took over {article}.", values) : t("{name} took over {article}.", values);
     case "offered":
-      return isOwn ? t("You are offered {article}.", values) : t("{name} is offered {article}.", values);
+      return isOwn
+        ? t("{article} is being handed over to you.", values)
+        : t("{article} is being handed over to {name}.", { ...values, name: words.holder(who) });
     case "restored":
       return isOwn ? t("{article} is yours.", values) : t("{name} is online again, and still holds {article}.", values);
     case "orphaned":
@@ -46,7 +48,7 @@ function articleText({ event, article = "", lock, to, line = [] }) {
         : t("Nobody is waiting for {article}.", values);
     }
     case "fileReported":
-      return t("{article} is protected.", values);
+      return t("Byline now knows that you have opened {article}.", values);
     default:
       return undefined;
   }
@@ -61,7 +63,7 @@ function memberText({ event, member, presence }) {
     left: t("{name} has left the newsroom.", { name }),
     removed: t("{name} is removed.", { name }),
     promoted: t("{name} is an admin now.", { name }),
-    rekeyed: t("{name} has a new key.", { name }),
+    rekeyed: t("An admin has ended the access of {name}'s machine, and has invited {name} to join again.", { name }),
     renamed: t("A member is now called {name}.", { name }),
   }[event];
 }

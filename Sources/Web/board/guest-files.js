@@ -20,7 +20,7 @@ export function isGuestFile(lock, { folders, members }) {
 
 /** The question that a dialog asks before a guest lets go of a file. */
 export const changesField = () =>
-  radios(t("Close the document first. Did you change it?"), "changes", [
+  radios(t("First save any changes and close the document. Did you change it?"), "changes", [
     ["saved", t("Yes, and I have saved it")],
     ["unchanged", t("No, I changed nothing")],
   ]);

@@ -40,9 +40,9 @@ export async function finishSignOuts() {
     while (!(await endToken(key.slice(keyPrefix.length)))) {
       showGate(
         t(
-          "Signing out is not finished, because Byline cannot be reached. Your newsroom's CMS may still be " +
-            "signed in to Byline in this browser. This page keeps trying. Keep it open until you are signed out. " +
-            "Otherwise the next person could use the CMS in your name.",
+          "Keep this page open until you are signed out. Signing out is not finished, because Byline cannot be " +
+            "reached. This page keeps trying. Until it succeeds, anybody who uses your newsroom's CMS in this " +
+            "browser may be able to claim articles in your name.",
         ),
       );
       await new Promise((resolve) => setTimeout(resolve, retryDelay));

@@ -35,8 +35,9 @@ function inviteView({ invite, by, role, usesLeft, expires }, sheet) {
   const facts = [
     words.isReader(by) ? t("made by you") : t("made by {name}", { name: words.holder(by) }),
     role === "admin"
-      ? tn("for {count} admin", "for {count} admins", usesLeft)
-      : tn("for {count} colleague", "for {count} colleagues", usesLeft),
+      ? tn("{count} colleague can still use it to join as an admin",
+          "{count} colleagues can still use it to join as admins", usesLeft)
+      : tn("{count} colleague can still use it to join", "{count} colleagues can still use it to join", usesLeft),
   ];
   const withdraw = async () => {
     await request("/v1/invites/withdraw", { invite });

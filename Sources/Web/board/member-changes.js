@@ -45,15 +45,19 @@ export function openRename(self, members) {
   entry.addEventListener("input", ({ target }) => {
     const namesakes = words.namesakes(/** @type {HTMLInputElement} */ (target).value);
     const machines = words.list(namesakes.filter(({ member }) => colleagues.includes(member)).map(words.machine));
-    setText(warning, machines && t("The newsroom already has {machines}. Another name avoids confusion.", { machines }));
+    const text = t("This name is already in use: {machines}. Choose another name to avoid confusion.", { machines });
+    setText(warning, machines && text);
   });
   new Sheet(t("Change your name")).fill([entry, warning], [{ label: t("Use this name"), run: rename }]);
   entry.querySelector("input")?.select();
 }
 
 const promotionFacts = [
-  t("To undo this, you have to remove the member."),
-  t("Keep the recovery sheet. If your machine is lost, the new admin needs the sheet to remove it."),
+  t("You cannot take the admin role back later, except by removing this colleague from the newsroom."),
+  t(
+    "Keep the recovery sheet that was printed when the newsroom was started. If your machine is lost, the new " +
+      "admin needs that sheet to remove your machine from the newsroom.",
+  ),
 ];
 
 /**
@@ -67,7 +71,7 @@ function removalFacts({ member, role }, { members }) {
   return [
     articles.length > 0 && t("This releases {articles} at once.", { articles: words.someArticles(articles) }),
     guests.length > 0 && t("The guests on that machine are removed too: {names}.", { names: words.list(guests) }),
-    role === "admin" && t("This admin's unused invitations end."),
+    role === "admin" && t("This admin's unused invitations stop working."),
   ].filter(Boolean);
 }
 

@@ -131,6 +131,10 @@ function resultView(result, sides) {
   return [result.some(({ excerpt }) => !excerpt) && make("div", {}, toggle), text];
 }
 
+/** @type {(differences: string[]) => string} */
+const unmarkedText = (differences) =>
+  t("Other changes, which are not marked in the text below: {differences}.", { differences: differences.join(", ") });
+
 /**
  * @param {{changes: Changes[], result: Paragraph[]}} report
  * @param {Side[]} sides
@@ -139,7 +143,7 @@ function proposalView({ changes, result }, sides) {
   const legend = changes.map(({ otherDifferences: others }, side) =>
     sideView(
       sides[side],
-      others.length ? [paragraph(t("Not marked: {differences}.", { differences: others.join(", ") }), "faint")] : [],
+      others.length ? [paragraph(unmarkedText(others), "faint")] : [],
     ),
   );
   return [

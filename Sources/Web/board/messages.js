@@ -9,7 +9,10 @@ import * as words from "./words.js";
 const noGuest = t("This guest has been removed from this machine.");
 const noMember = t("This colleague is no longer a member.");
 const notAdmin = t("Only an admin can do that.");
-const seniorAdmin = t("You cannot remove this member. That needs a more senior admin, or the recovery sheet.");
+const seniorAdmin = t(
+  "You cannot remove this member. Ask an admin who is senior to this member. If there is none, follow the " +
+    "recovery sheet that was printed when the newsroom was started.",
+);
 
 /**
  * The errors whose own message is English, or names a command, by route and code.
@@ -139,7 +142,7 @@ export function requestAdvice({ by, ifUnanswered }, lock, seconds) {
   // She may have saved since the request came.
   const mayPass = ifUnanswered === "passesIfIdle" || ifUnanswered === "keptWhileUnsaved";
   return mayPass && seconds > 0
-    ? t("Unless you answer or work on it, it passes to {name} in {duration}.", values)
+    ? t("Unless you answer or continue editing, the article passes to {name} in {duration}.", values)
     : t("It stays yours unless you give it.");
 }
 
@@ -149,7 +152,7 @@ const versionReasons = {
   saved: t("as you saved it"),
   replaced: t("before it was replaced or deleted"),
   unsaved: t("your unsaved changes"),
-  conflicting: t("saved over the holder's version"),
+  conflicting: t("as it was saved by a person or program that did not hold the lock"),
   written: t("as it was saved in this folder"),
 };
 

@@ -11,7 +11,10 @@ import * as words from "./words.js";
 /** @type {(text: string, className?: string) => HTMLElement} */
 const news = (text, className = "lead") => make("p", { text, class: className, role: "alert" });
 
-const voidDigits = t("The last digits did not match. Do not type them again: every try has new ones.");
+const voidDigits = t(
+  "The digits that you typed earlier did not match. Do not type them again. Your colleague gets new digits for " +
+    "each try.",
+);
 
 /** @param {() => void} useCode opens the dialog for invitations */
 export function openDoor(useCode) {
@@ -40,7 +43,13 @@ function show(status, sheet, useCode) {
           isAfterMistake && paragraph(voidDigits),
           paragraph(t("Waiting for your colleague…"), "lead"),
           paragraph(t("Your colleague chooses Byline in the application menu, and presses this newsroom's name.")),
-          paragraph(t("For five minutes, everybody on this network can see that name and yours."), "faint"),
+          paragraph(
+            t(
+              "For five minutes, everybody on this network can see your name, this machine's name and the " +
+                "newsroom's name.",
+            ),
+            "faint",
+          ),
         ],
         [code],
       );
@@ -86,8 +95,8 @@ function namesakeView(editor = "") {
   const machines = words.namesakes(editor).map(words.machine);
   if (machines.length === 0) return null;
   const text = t(
-    "The newsroom already has {machines}. If the new machine replaces an old one, remove the old one " +
-      "under People afterwards. If this is somebody else, ask for another name.",
+    "This name is already in use: {machines}. If the new machine replaces an old one, remove the old one under " +
+      "People afterwards. If a different person is joining, ask them to choose another name.",
     { machines: words.list(machines) },
   );
   return news(text, "finding");
@@ -114,5 +123,8 @@ function endText({ stage, problem }) {
       "Three tries have failed. If they were not your colleague's, somebody is interfering. Send a code instead.",
     );
   if (problem) return words.withSummary(t("That did not work."), problem);
-  return t("Nobody was added. Byline has stopped, or another window is adding a colleague.");
+  return t(
+    "Nobody was added. If you are adding a colleague in another window, continue there. Otherwise Byline may have " +
+      "stopped. Choose Byline in the application menu, and try again.",
+  );
 }

@@ -21,8 +21,8 @@ export function openNewStory(board, find) {
   const isPath = (/** @type {string} */ text) => parsePath(text, board().folders ?? []) !== null;
   const suggestion = isPath(query) || existingArticle(board(), query) ? "" : query;
   const about = t(
-    "A story stays yours until you release it, even while you are offline. " +
-      "This tells colleagues that the story is yours. It does not lock any file.",
+    "Reserve a story to tell colleagues that you are working on it. The story stays yours until you release it, " +
+      "even while you are offline. Reserving a story does not lock any file.",
   );
   const reserve = async (/** @type {Record<string, string>} */ { name = "", ...details }) => {
     const story = plain(name);

@@ -83,8 +83,8 @@ function markerState({ article, program, user, since, alternatives = [] }) {
   };
   if (alternatives.length) {
     return since
-      ? t("this or {others} is open in {program} since {time}, not claimed", values)
-      : t("this or {others} is open in {program}, not claimed", values);
+      ? t("either this article or {others} has been open in {program} since {time}, but is not claimed", values)
+      : t("either this article or {others} is open in {program}, but is not claimed", values);
   }
   return since ? t("open in {program} since {time}, not claimed", values) : t("open in {program}, not claimed", values);
 }
@@ -101,8 +101,7 @@ export function lockState(lock, board) {
     lock.holder.self ? ownState(lock, board) : colleagueState(lock, board),
     lock.reserved && tc("an article's state", "reserved"),
     changesState(lock, board),
-    awaitsMajority(lock, board) &&
-      t("you get it when most machines agree, and the holder cannot save first"),
+    ...(awaitsMajority(lock, board) ? majorityFacts(lock) : []),
     lock.note && words.quoted(lock.note),
     ...(lock.holder.self && lock.handover ? handoverFacts(lock.handover) : []),
     placeInLine(lock.line),
@@ -137,6 +136,12 @@ const isHolderOffline = ({ state, holder }, { members }) =>
  */
 const awaitsMajority = ({ article, state }, board) =>
   state === "unverified" && board.statusOf(article).offers.includes("withdraw");
+
+/** @type {(lock: ListedLock) => string[]} */
+const majorityFacts = ({ holder }) => [
+  t("you get it when most machines have confirmed your claim"),
+  t("warning: {name} will get no time to save first", { name: words.holder(holder) }),
+];
 
 /** @param {Handover} handover */
 function handoverFacts({ from, note, state }) {

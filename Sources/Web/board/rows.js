@@ -242,7 +242,7 @@ function describe(facts, board) {
     person: lock && !isOwn ? lock.holder : null,
     isWarning: Boolean(conflict || (lock && needsWarning(lock, board))),
     verbs: verbsOf(facts, board).filter((verb) => !isSeat || !localVerbs.includes(verb)),
-    mainLabel: mayBeHers ? t("That is me: claim") : undefined,
+    mainLabel: mayBeHers ? t("Claim (I opened it)") : undefined,
   };
 }
 

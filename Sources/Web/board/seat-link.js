@@ -8,6 +8,8 @@ import * as words from "./words.js";
 /** @import { Sheet } from "./controls.js" */
 /** @typedef {{url: string, expires: string, qrCode: string[], fingerprint?: string, warnings?: string[]}} SeatLink */
 
+export const hostWarning = t("This machine has a problem that can affect guests. Tell your administrator.");
+
 /** The light modules that a scanner needs around the code (ISO/IEC 18004). */
 const quietZone = 4;
 
@@ -38,9 +40,7 @@ export function showLink(sheet, { url, expires, qrCode, fingerprint, warnings = 
   sheet.fill(
     [
       paragraph(lead),
-      ...warnings.map((warning) =>
-        paragraph(words.withSummary(t("Byline may not work for guests on this machine."), warning), "finding"),
-      ),
+      ...warnings.map((warning) => paragraph(words.withSummary(hostWarning, warning), "finding")),
       qrView(qrCode),
       address,
       status,

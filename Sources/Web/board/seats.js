@@ -4,7 +4,7 @@ import { request } from "./api.js";
 import { Sheet, button, field, paragraph, technicalDetails } from "./controls.js";
 import { make } from "./dom.js";
 import { t } from "./language.js";
-import { showLink } from "./seat-link.js";
+import { hostWarning, showLink } from "./seat-link.js";
 import { say } from "./toast.js";
 import { checkedName } from "./typed-names.js";
 import * as words from "./words.js";
@@ -19,7 +19,7 @@ export function openSeats() {
     if (!enabled) {
       return sheet.fill([
         paragraph(t("Guests use Byline in a browser, through a colleague's machine. This one hosts no guests.")),
-        paragraph(t("Choose a machine that stays on, and run this there, or ask your administrator to:")),
+        paragraph(t("To host guests, run these commands on a machine that stays on, or ask your administrator:")),
         make("pre", { text: "byline seats enable\nbyline seats add NAME" }),
       ]);
     }
@@ -27,7 +27,7 @@ export function openSeats() {
     return sheet.fill(
       [
         problem && problemView(t("Guests may not be able to reach this machine."), [problem]),
-        warnings.length > 0 && problemView(t("Byline may not work for guests on this machine."), warnings),
+        warnings.length > 0 && problemView(hostWarning, warnings),
         paragraph(t("Guests use Byline in a browser. It works only while this machine is on.")),
         field(t("The guest's name"), "name", { required: true, maxlength: 64 }),
         current.length > 0 && make("ul", { class: "list", "aria-label": t("Guests") }, ...current.map(seatView)),

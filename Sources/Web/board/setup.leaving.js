@@ -23,7 +23,9 @@ export function leftBehind({ colleagues, articles, guests, guestArticles }) {
     guests.length > 0 && t("Your guests lose their access: {names}.", { names: words.list(guests) }),
     guestArticles.length > 0 &&
       t("Your guests' articles become free: {articles}.", { articles: words.someArticles(guestArticles) }),
-    t("Your invitations, and the links between your machines, do not move with you. The history is kept in a file."),
+    t("Invitations that you have sent do not work for the new newsroom."),
+    t("If you have linked your own machines to each other, link them again afterwards."),
+    t("The old newsroom's history does not move with you. It stays in a file on this machine."),
   ].filter(Boolean);
 }
 

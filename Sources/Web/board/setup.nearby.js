@@ -84,6 +84,9 @@ function failureText(failure) {
     case "invalid":
       return t("That machine does not answer like Byline. Ask your colleague for a code.");
     default:
-      return t("That newsroom is no longer open. Ask your colleague to press Add a colleague again.");
+      return t(
+        "That newsroom has stopped waiting for you to join. Ask your colleague to press “Add a colleague” again. " +
+          "Then try again here.",
+      );
   }
 }

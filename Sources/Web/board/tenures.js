@@ -37,8 +37,11 @@ function ending({ way, by }) {
       return isOwn ? t("You took it over.") : t("Then {name} took it over.", { name });
     case "lost":
       return isOwn
-        ? t("It went to you, because you had claimed it too.")
-        : t("It went to {name}, who had claimed it too.", { name });
+        ? t("It had been claimed on two machines, and neither knew of the other claim. Your claim won.")
+        : t(
+            "It had been claimed on two machines, and neither knew of the other claim. The claim by {name} won.",
+            { name },
+          );
     case "succeeded":
       return isOwn ? t("Then you held it.") : t("Then {name} held it.", { name });
     case "departed":

@@ -52,7 +52,7 @@ export function openVersions(
   const restore = async (/** @type {Version} */ { revision }) => {
     const copy = await onDocument(article, "restore", { revision });
     const done = t("The version was restored as {file}. The article has not changed.", { file: copy.path });
-    say(copy.private ? `${done} ${t("Only you can read it.")}` : done);
+    say(copy.private ? `${done} ${t("Only you have permission to read the restored file.")}` : done);
   };
   const deleteAll = async () => {
     await onDocument(article, "deletion", {});

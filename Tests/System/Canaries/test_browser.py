@@ -101,7 +101,7 @@ def test_an_admin_signs_an_invitation_only_on_request_and_withdraws_it(loopback)
     def look():
         page.click("#invite")
         page.click("dialog [data-verb=member]")
-        page.sees("dialog li", "made by you", "for 3 colleagues")
+        page.sees("dialog li", "made by you", "3 colleagues can still use it")
 
     look()
     assert ada.byline("invites") == earlier

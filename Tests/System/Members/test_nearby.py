@@ -258,7 +258,7 @@ def test_a_namesake_is_reported_and_the_next_colleague_joins_by_six_digits(ada, 
     desktop = Desktop(grace)
     page, board = desktop.choose_in_menu(), Page.on(ada)
     fold_invitation(page, board)
-    board.sees("dialog .finding", "already has Grace on host-2", "Remove")
+    board.sees("dialog .finding", "already in use: Grace on host-2", "remove the old one")
     board.check("nearby-namesake")
 
     # This closes her first tab.

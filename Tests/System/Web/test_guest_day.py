@@ -73,7 +73,7 @@ def finding_her_file_overwritten(mia, ada, grace):
 
 def working_in_word(mia, ada, grace):
     owner_file = open_in_word(ada.folder, "~$lead.docx", "Mia")
-    mia.sees(row(LEAD), "open in Word", "That is me")
+    mia.sees(row(LEAD), "open in Word", "I opened it")
     claim(mia, LEAD)
     owner_file.unlink()
     release(mia, LEAD, "saved")

@@ -208,7 +208,7 @@ def opening_before_claiming(mia, ada, grace):
     weather = article("weather.docx")
     open_in_word(ada.folder, "~$eather.docx", "M. Rossi")
     mia.point(row(weather))
-    mia.sees(row(weather), "open in Word", "M. Rossi", "That is me")
+    mia.sees(row(weather), "open in Word", "M. Rossi", "I opened it")
     mia.check("guest-word")
     assert not grace.lock(weather)
     claim(mia, weather)

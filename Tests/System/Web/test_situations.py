@@ -245,7 +245,7 @@ def test_each_button_works_in_a_minority(lab, office):
     with page.second_tab(ada.byline("board")["url"]):
         page.choose("budget", "takeAnyway")
         page.click("dialog [type=submit]", "Take over anyway")
-        page.sees(row("budget"), "when most machines agree", "cannot save first")
+        page.sees(row("budget"), "when most machines have confirmed", "no time to save first")
         page.photograph("minority-board")
         page.click(f"{row('budget')} [data-verb=withdraw]")
         page.sees(row("budget"), "Grace, since", "Wait in line")

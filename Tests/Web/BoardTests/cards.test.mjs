@@ -125,5 +125,5 @@ test("the alert that repeats a hand-over with a note has no card, neither beside
 test("the tour says to close an article only if that ends its lock", () => {
   const advice = (fields) => tourCard(board({ locks: [lock(lead, ada, fields)] }), () => {}).advice;
   for (const fields of [{}, { lasting: true, untilOpened: true }]) assert.match(advice(fields), /Close it when/);
-  assert.equal(advice({ lasting: true }), "It becomes yours when you begin to work on it.");
+  assert.match(advice({ lasting: true }), /it becomes yours when you open it or when you first change it/);
 });

@@ -10,7 +10,7 @@ test("a member who leaves is told of her colleagues, articles and guests, if she
   const busy = { ...alone, colleagues: 3, articles: ["News/lead.md"], guests: ["Mia", "Noah"] };
   const text = leftBehind({ ...busy, guestArticles: ["News/mayor.docx"] }).join(" ");
   assert.match(text, /without a warning.*lead\.md.*Mia and Noah.*free: mayor\.docx/);
-  assert.equal(leftBehind(alone).length, 1);
+  assert.equal(leftBehind(alone).length, 3);
 });
 
 test("unsaved changes keep her from leaving", () => {

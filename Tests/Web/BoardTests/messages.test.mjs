@@ -31,7 +31,7 @@ test("a take-over names its article, even if its sentence contains that word", (
 });
 
 test("a request says what happens without an answer", () => {
-  const unless = "Unless you answer or work on it, it passes to Grace";
+  const unless = "Unless you answer or continue editing, the article passes to Grace";
   for (const [ifUnanswered, state, seconds, advice] of [
     ["kept", "saved", 60, "It stays yours unless you give it."],
     ["passesIfIdle", "saved", 300, `${unless} in 5 min.`],

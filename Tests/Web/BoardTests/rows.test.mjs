@@ -199,8 +199,10 @@ test("only a guest is asked whether a marker is hers, and only while it is new a
   const room = (fields, locks = []) => board({ locks, folders: [folder([], { openOutside: [{ ...marker, ...fields }] })] });
   const hers = (...parts) => forGuest.selectRows(room(...parts)).rows[0];
   const { state, verbs, mainLabel } = hers();
-  assert.deepEqual([state, verbs[0], mainLabel], ["open in Word since 14:58, not claimed", "claim", "That is me: claim"]);
-  assert.match(hers({ alternatives: ["Articles/02 Lead.docx"] }).state, /^this or 02 Lead.docx is open in Word/);
+  assert.equal(state, "open in Word since 14:58, not claimed");
+  assert.deepEqual([verbs[0], mainLabel], ["claim", "Claim (I opened it)"]);
+  const ambiguous = hers({ alternatives: ["Articles/02 Lead.docx"] });
+  assert.match(ambiguous.state, /^either this article or 02 Lead.docx has been open in Word/);
   for (const other of [hers({ since: local("09:00") }), hers({}, [lock(marker.article, grace)]), selectRows(room()).rows[0]])
     assert.equal(other.mainLabel, undefined);
 });

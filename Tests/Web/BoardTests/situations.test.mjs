@@ -73,7 +73,7 @@ test("a holder whose lock is not confirmed can be asked only if the daemon is no
 });
 
 test("a pending take-over in a minority says what it will do, and can be withdrawn", () => {
-  const text = /; you get it when most machines agree, and the holder cannot save first$/;
+  const text = /; you get it when most machines have confirmed your claim; warning: Grace will get no time to save first$/;
   assertRow(boardIn("minority", pendingClaim("minority")), text, ["withdraw"]);
 });
 

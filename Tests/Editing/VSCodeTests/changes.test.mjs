@@ -80,6 +80,36 @@ test("a change that waits is sent before a close, and not after a new server's t
   assert.equal(kinds(window).at(-1), "didOpen");
 });
 
+test("a document without a tab is not reported while it is only read and reloaded", async (context) => {
+  const { window } = await withStory(context);
+  const ferry = window.load("Articles/ferry.md");
+  window.setText(ferry, "Second.\n");
+  await settled();
+  await window.server.kill();
+  await window.advance(500);
+  await window.server.start();
+  window.unload(ferry);
+  assert.doesNotMatch(JSON.stringify(window.servers.flatMap((server) => server.take())), /ferry/);
+});
+
+test("the first edit of a document without a tab is reported with the text that it has changed", async (context) => {
+  const { window } = await withStory(context);
+  const edits = {
+    key: (document) => window.type(document, "Mine "),
+    undo: (document) => window.setText(document, "Undone.\n", UNDO),
+  };
+  for (const [name, edit] of Object.entries(edits)) {
+    const document = window.load(`Articles/${name}.md`);
+    window.setText(document, "Second.\n");
+    await settled();
+    edit(document);
+    const { text, version } = window.server.received[0].params.textDocument;
+    assert.deepEqual([text, version, kinds(window)], ["Second.\n", 2, ["didOpen", "edit"]]);
+    window.addTab(document);
+    assert.deepEqual(kinds(window), []);
+  }
+});
+
 test("a replacement that an old mark drops is reported, and works when it is repeated", async (context) => {
   const { window } = await withStory(context);
   const names = ["Articles/ferry.md", "Articles/harbour.md"];
@@ -150,6 +180,14 @@ test("a rename claims the new name of her own file, and closes the old one later
   ]);
   await window.advance(5000);
   assert.deepEqual(summary(), ["didClose desk/ferry.md"]);
+});
+
+test("a rename claims the new name even if its tab is reported later", async (context) => {
+  const { window, story } = await withStory(context);
+  await sendState(window, story, own(story));
+  window.addTab = (document) => document;
+  window.rename(STORY, "Articles/boats.md");
+  assert.deepEqual(kinds(window), ["didOpen", "workspace/executeCommand"]);
 });
 
 test("a rename before the server has confirmed her first key closes the old name later too", async (context) => {

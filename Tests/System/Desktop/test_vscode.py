@@ -307,6 +307,24 @@ def test_an_ordinary_day_causes_no_wrong_lock_or_notice(desks):
             ada.command("View: Close All Editors")
 
 
+def test_a_lock_from_a_colleague_ends_with_a_tab_but_not_with_a_document_without_one(desks):
+    first, second = desks
+    second.byline("claim", STORY)
+    second.byline("give", STORY, "Ada")
+    first.sees("Ada")
+    with contextlib.closing(Window(first, {"folder": first.folder})) as ada:
+        ada.sees_badge("story.md", "A")
+        # The Markdown extension loads the document.
+        ada.explorer_menu("story.md", "Open Preview")
+        ada.sees(".tab.active", "Preview story.md")
+        steadily("the article is not opened", lambda: first.lock().get("untilOpened"), 5)
+        ada.command("View: Close All Editors")
+        ada.open("story.md")
+        eventually("the article is opened", lambda: not first.lock().get("untilOpened"))
+        ada.command("View: Close All Editors")
+        second.sees_free()
+
+
 def read_changing_file(ada, grace):
     for number in range(60):
         ada.machine.story.write_text(f"Draft {number}.\n")

@@ -24,6 +24,7 @@ const RENAME_MS = 5000;
  */
 
 /** @typedef {{textDocument: {uri: string, version: number}, contentChanges: TextChange[], reloaded?: true}} Change */
+/** @typedef {{uri: string, languageId: string, version: number, text: string}} Snapshot */
 
 /**
  * Resolves symbolic links, also above a file that does not exist yet.
@@ -46,6 +47,15 @@ function isInFolder(file) {
   return parent !== file && isInFolder(parent);
 }
 
+/** @param {Uri} uri */
+const isArticle = (uri) => uri.scheme === "file" && isInFolder(resolved(uri.fsPath));
+
+/** @type {(document: TextDocument) => Snapshot} */
+function snapshotOf(document) {
+  const { uri, languageId, version } = document;
+  return { uri: uri.toString(), languageId, version, text: document.getText() };
+}
+
 /** @param {TextDocument} document */
 const isDirty = (document) => document.isDirty || hasDirtyTab(document.uri.toString());
 
@@ -66,6 +76,8 @@ class Documents {
   open = new Map();
   /** @type {Set<string>} */
   #shown = new Set();
+  /** @type {WeakMap<TextDocument, Snapshot>} the documents that were loaded without a tab, until their first edit */
+  #unseen = new WeakMap();
   /** @type {Map<TextDocument, Change>} the changes that may be edits or reloads */
   #undecided = new Map();
   /** @type {string[]} during a rename, the new URIs of the editor's own files */
@@ -95,20 +107,37 @@ class Documents {
       const uri = document.uri.toString();
       if (this.#shown.has(uri) === before.has(uri)) continue;
       if (before.has(uri)) this.didClose(document);
-      else this.didOpen(document);
+      else this.#didOpen(document);
     }
   }
 
   /**
-   * A document needs no tab: Replace in Files opens, changes and saves one without.
+   * A search, a peek or another extension loads a document without a tab. The server hears of it only when it
+   * is edited or saved, because opening and closing it would end a lock that the user got from a colleague.
    * @param {TextDocument} document
    */
-  didOpen(document) {
+  didLoad(document) {
+    const uri = document.uri.toString();
+    if (this.#shown.has(uri) || document.isDirty || this.#newNames.includes(uri)) this.#didOpen(document);
+    else if (isArticle(document.uri)) this.#unseen.set(document, snapshotOf(document));
+  }
+
+  /**
+   * The server gets the text from before the edit. Otherwise it would have to guess which version was edited.
+   * @param {TextDocument} document
+   */
+  #openIfUnseen(document) {
+    if (this.#unseen.has(document)) this.#didOpen(document, this.#unseen.get(document));
+  }
+
+  /** @type {(document: TextDocument, snapshot?: Snapshot) => void} */
+  #didOpen(document, snapshot) {
     const { uri } = document;
-    if (this.open.has(uri.toString()) || uri.scheme !== "file" || !isInFolder(resolved(uri.fsPath))) return;
+    this.#unseen.delete(document);
+    if (this.open.has(uri.toString()) || !isArticle(uri)) return;
     if (this.#closing.has(uri.toString())) this.#sendClose(uri.toString());
     this.open.set(uri.toString(), document);
-    this.#sendOpen(document);
+    this.#sendOpen(document, snapshot);
     this.client.openedOrClosed();
   }
 
@@ -122,14 +151,14 @@ class Documents {
     this.#sendChange(document, contentChanges.length > 0);
     if (contentChanges.length === 0) {
       // This event follows the first edit of a document that has outlived its tab, or is in a new folder.
-      if (document.isDirty) this.didOpen(document);
+      if (document.isDirty) this.#didOpen(document);
       return;
     }
     const change = {
       textDocument: { uri: document.uri.toString(), version: document.version },
       contentChanges: contentChanges.map(encoded),
     };
-    if (reason !== undefined || isDirty(document)) return this.#notifyIfOpen(change);
+    if (reason !== undefined || isDirty(document)) return this.#sendEdit(document, change);
     this.#undecided.set(document, change);
     // The window sends its earlier events before it answers a command.
     await vscode.commands.executeCommand("noop").catch(console.error);
@@ -139,6 +168,7 @@ class Documents {
   /** @param {TextDocument} document */
   didSave(document) {
     this.#sendChange(document);
+    this.#openIfUnseen(document);
     const uri = document.uri.toString();
     if (!this.open.has(uri)) return;
     this.client.notify("textDocument/didSave", { textDocument: { uri }, text: document.getText() });
@@ -184,14 +214,22 @@ class Documents {
     const change = this.#undecided.get(document);
     if (!change) return;
     this.#undecided.delete(document);
-    if (isDirty(document)) return this.#notifyIfOpen(change);
+    if (isDirty(document)) return this.#sendEdit(document, change);
     const { uri } = change.textDocument;
     const mayBeDropped = !hasChangedAgain && this.client.isMarked(uri);
-    if (mayBeDropped && isDropped(document, this.open.has(uri) && !this.#shown.has(uri))) {
-      this.#notifyIfOpen(change);
+    const isJustLoaded = this.#unseen.has(document) || (this.open.has(uri) && !this.#shown.has(uri));
+    if (mayBeDropped && isDropped(document, isJustLoaded)) {
+      this.#sendEdit(document, change);
       return this.client.dropped(document.uri);
     }
+    if (this.#unseen.delete(document) && !hasChangedAgain) this.#unseen.set(document, snapshotOf(document));
     this.#notifyIfOpen({ ...change, reloaded: true });
+  }
+
+  /** @type {(document: TextDocument, change: Change) => void} */
+  #sendEdit(document, change) {
+    this.#openIfUnseen(document);
+    this.#notifyIfOpen(change);
   }
 
   /** @param {Change} change */
@@ -207,10 +245,8 @@ class Documents {
   }
 
   /** @param {TextDocument} document */
-  #sendOpen(document) {
+  #sendOpen(document, textDocument = snapshotOf(document)) {
     this.#undecided.delete(document);
-    const { uri, languageId, version } = document;
-    const textDocument = { uri: uri.toString(), languageId, version, text: document.getText() };
     this.client.notify("textDocument/didOpen", { textDocument });
   }
 }

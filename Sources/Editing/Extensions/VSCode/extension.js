@@ -80,7 +80,7 @@ class Extension {
       workspace.onWillRenameFiles(documents.willRename, documents),
       workspace.onDidRenameFiles(documents.didRename, documents),
       workspace.onDidChangeWorkspaceFolders(this.#didChangeFolders, this),
-      workspace.onDidOpenTextDocument(documents.didOpen, documents),
+      workspace.onDidOpenTextDocument(documents.didLoad, documents),
       workspace.onDidChangeTextDocument(documents.didChange, documents),
       workspace.onDidSaveTextDocument(documents.didSave, documents),
       workspace.onDidCloseTextDocument(documents.didClose, documents),

@@ -210,6 +210,20 @@ class Probe(unohelper.Base, XJob, XCallback, XDocumentEventListener):
         model.Sheets.insertNewByName("Notes", 1)
         model.CurrentController.ActiveSheet = model.Sheets[1]
 
+    def link_to(self, path):
+        """Makes the current spreadsheet refer to another one."""
+        sheet = self.desktop.CurrentComponent.Sheets[0]
+        sheet.getCellByPosition(0, 0).Formula = f"='{uno.systemPathToFileUrl(path)}'#$Sheet1.A1"
+
+    def load_without_window(self, path):
+        """Keeps a spreadsheet loaded, as a macro can."""
+        self.loaded = service("sheet.SpreadsheetDocument")
+        self.loaded.load(properties(URL=uno.systemPathToFileUrl(path), FilterName="calc8", ReadOnly=True))
+
+    def count_models(self, path):
+        url = uno.systemPathToFileUrl(path)
+        return sum(url == model.URL for model in service("frame.GlobalEventBroadcaster"))
+
     def create(self, path, text, password):
         factory, name = FORMATS[path.rpartition(".")[2]]
         url = f"private:factory/{factory}"

@@ -81,3 +81,26 @@ def test_reading_a_document_ends_a_hand_over_but_not_a_claim_or_an_assigned_rese
         for name in ("claimed.odt", "assigned.odt"):
             keeps(ada, read(name))
         assert grace.lock(ada.article)["reserved"]
+
+
+@pytest.mark.parametrize(("load", "seconds"), [("link_to", 15), ("load_without_window", 90)])
+def test_a_spreadsheet_with_a_second_model_keeps_its_lock_until_it_is_closed(desks, load, seconds):
+    share(*desks)
+    with desktops(desks[0]) as (ada,):
+        for name in ("budget.ods", "summary.ods"):
+            ada.create(name, DRAFT)
+        budget = ada.machine.folder / "budget.ods"
+        ada.open("summary.ods")
+        ada.sees(DRAFT, editable=True)
+        ada.ask(load, budget)
+        ada.open("budget.ods")
+        ada.append(HALF + "\n")
+        ada.save()
+        ada.sees(HALF, modified=False)
+        lock = ada.machine.sees("Ada", "saved", article=ada.article)
+        reload(ada)
+        keeps(ada, lock)
+        assert ada.ask("count_models", budget) == 2
+        ada.close_one("summary.ods")
+        ada.machine.sees_free(ada.article, seconds)
+        assert ada.ask("count_models", budget) == 1

@@ -9,7 +9,7 @@ from typing import Any
 import unohelper
 from com.sun.star.frame import XTerminateListener
 
-from . import detaching, unknown_api
+from . import detaching, limits, unknown_api
 from .bars import Bar
 from .connection import Json
 from .document import Document
@@ -18,7 +18,7 @@ from .focus import focus_opened
 from .languages import set_language
 from .loading import LoadPlan, plan_load
 from .main_thread import MainThread
-from .office import EventListener, controllers_of, format_of, has_hidden_model, service, value_of
+from .office import EventListener, controllers_of, format_of, may_be_reloading, service, value_of
 from .opening import OpenInterceptor
 from .server import Reply, Server
 
@@ -139,15 +139,15 @@ class Extension(unohelper.Base, XTerminateListener):
             self._remove(document)
             self._report_close(url, model)
 
-    def _report_close(self, url: str, model: Any) -> None:
+    def _report_close(self, url: str, model: Any, seconds: int = limits.RELOAD_SECONDS) -> None:
         """A reload can take seconds, and closing the document would end its lock meanwhile.
 
-        A linked spreadsheet also has a model without a window for a while, so the close is only postponed.
+        A model that a macro has loaded may never get a window, so the wait has a limit.
         """
         if self._is_off or path_of(url) in self._documents:
             return
-        if has_hidden_model(url, besides=model):
-            self._main.post_after(1, functools.partial(self._report_close, url, model))
+        if seconds > 0 and may_be_reloading(url, besides=model):
+            self._main.post_after(1, functools.partial(self._report_close, url, model, seconds - 1))
         else:
             self._server.notify("textDocument/didClose", {"textDocument": {"uri": url}})
 

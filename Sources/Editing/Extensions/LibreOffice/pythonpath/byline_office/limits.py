@@ -16,6 +16,10 @@ START_PERIOD_SECONDS = 60.0
 # After the save of a hand-over, input resumes by then even if the window was not told to turn read-only.
 STOPPED_INPUT_SECONDS = 5.0
 
+# A document counts as closed if what looks like its reload has no window by then. The time in which
+# LibreOffice is frozen does not count.
+RELOAD_SECONDS = 30
+
 # After a reload, input resumes by then even if the cursor could not be put back, as in an empty text.
 PLACE_SECONDS = 1.5
 # Between the attempts at that.

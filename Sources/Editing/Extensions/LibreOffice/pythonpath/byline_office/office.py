@@ -64,10 +64,14 @@ def controllers_of(model: Any) -> list[Any]:
     return [controller for controller in model.getControllers() if controller.getFrame()]
 
 
-def has_hidden_model(url: str, besides: Any) -> bool:
-    """File > Reload loads a second model of the file, and gives it the window when the first has unloaded."""
+def may_be_reloading(url: str, besides: Any) -> bool:
+    """File > Reload loads a second model of the file, and gives it the window when the first has unloaded.
+
+    A spreadsheet that another one refers to also has a model without a window, but that is loaded as hidden.
+    """
     return any(
         other != besides and other.getURL() == url and not controllers_of(other)
+        and not value_of("Hidden", other.getArgs())
         for other in service("frame.GlobalEventBroadcaster"))
 
 

@@ -131,6 +131,10 @@ const serverCases = {
   "a replaced picture whose empty address the server had filled in": [
     { picture: { file: "a.jpg", url: "" } }, { picture: { file: "a.jpg", url: "/a.jpg" } },
     ...Array(2).fill({ picture: { file: "b.jpg", url: "" } })],
+  "a row that refers to another picture by its number": [[{ picture: 1 }], [{ picture: 1, id: 7, url: "/1.jpg" }],
+    ...Array(2).fill([{ picture: 12 }])],
+  "a number that is typed beside a sentence": [[{ a: "Sift the plain flour", n: 1 }], [{ a: "Sift the plain flour", n: 1, id: 7 }],
+    [{ a: "Sift the plain flour", n: 120 }], [{ a: "Sift the plain flour", n: 120, id: 7 }]],
   "a picture with another alignment": [
     { picture: { file: "a.jpg", align: "left" } }, { picture: { file: "a.jpg", align: "left", id: 1 } },
     { picture: { file: "a.jpg", align: "right" } }, { picture: { file: "a.jpg", align: "right", id: 1 } }],
@@ -169,7 +173,8 @@ test("a row in which the user keeps typing gets its id", () => {
     ["", "Mayor"], [null, "Mayor"], ["M", "Mayor resigns"], ["Mayor resigns", "May"], ["Myor", "Mayor"], ["resigns", "Mayor resigns"],
     ["Mayor resigns", "Mayor Lee resigns"], ["Mayor resings", "Mayor resigns at noon"], ["<p></p>", "<p>Mayor</p>"],
     ["Myor resigns", "Mayor resigns now"], ["The mayor resigns at noon", "A mayor resigned at noon."], ["市長", "市長が辞任"],
-    ["https://example.co", "https://example.com/a"], [false, true], [1, 120], [paragraph(), paragraph("M")],
+    ["https://example.co", "https://example.com/a"], [false, true], [null, 120], ["12", "12 votes"], ["12", "12 "],
+    [paragraph(), paragraph("M")],
     [paragraph("Mayor"), paragraph("Mayor ", "resigns")],
   ];
   assert.deepEqual(edits.filter((edit) => sentID(...edit) !== 1), []);
@@ -181,6 +186,7 @@ test("a row that takes the place of another one inherits nothing", () => {
     ["Art", "Agriculture and transport policy"], ["wrong.jpg", "right.jpg"], ["photo.jpg", "photo-2.jpg"], ["/media/1/full", "/media/12/full"],
     ["Screenshot 10 Jan at 10.11.png", "Screenshot 10 Jan at 10.15.png"], ["The mayor resigns at noon", "The ferry returns on Monday"],
     [{ file: "a.jpg", caption: "The mayor" }, { file: "b.jpg", caption: "The mayor" }], [["a.jpg"], ["b.jpg"]],
+    [1, 12], [12, 1], [2, 12], ["1", "12"], [[1], [12]],
   ];
   assert.deepEqual(replacements.filter((replacement) => sentID(...replacement) !== undefined), []);
 });

@@ -28,6 +28,7 @@ function isSpreadOver(part, whole) {
 function isTypedFrom(before, after) {
   if (!before || !after) return !before;
   const [short, long] = [before, after].sort((one, other) => one.length - other.length);
+  if (/^\d+$/.test(short + long)) return short === long;
   if (long.startsWith(short)) return true;
   if (fileOrAddress.test(short) && fileOrAddress.test(long)) return false;
   let start = 0;
@@ -40,12 +41,12 @@ function isTypedFrom(before, after) {
 }
 
 /**
- * Whether the user has only filled in, typed or ticked something, and has replaced no value.
+ * Whether the user has only filled in, typed or ticked something, and has replaced no value. A changed number counts as
+ * replaced, also in a string, because it may be an id: picture 12 has nothing to do with picture 1.
  * @type {(before: unknown, after: unknown) => boolean}
  */
 function isEdit(before, after) {
   if (before === after || before == null || typeof before === "boolean") return true;
-  if (typeof before === "number") return isTypedFrom(String(before), String(after ?? ""));
   if (typeof before === "string") return typeof after === "string" && isTypedFrom(before.trim(), after.trim());
   if (hasFields(before)) return hasFields(after) && Object.keys(before).every((name) => isEdit(before[name], ownField(after, name)));
   if (!Array.isArray(before) || !Array.isArray(after)) return false;

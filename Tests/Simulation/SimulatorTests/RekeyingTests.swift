@@ -37,6 +37,8 @@ import Testing
         let unreserved = try ArticleID("ferry")
         cluster[2].reserve(mine)
         cluster[2].reserve(taken)
+        let finished = try ArticleID("weather")
+        cluster[2].reserve(finished)
         cluster[2].claim(unreserved)
         cluster.run(.seconds(2))
         let thief = cluster[2].member
@@ -48,13 +50,17 @@ import Testing
         }
         #expect(cluster[2].claim(mine) == .forbidden)
         cluster[3].claim(taken)
+        cluster[3].claim(finished)
         cluster.run(.seconds(2))
+        cluster[3].release(finished)
+        cluster.run(.seconds(1))
         cluster.start(next)
         cluster.run(.seconds(10))
         for node in [0, 1, 3, 4, next].map({ cluster[$0] }) {
             #expect(node.lock(mine)?.claim.member == cluster[next].member, "node \(node.index)")
             #expect(node.lock(mine)?.claim.isReserved == true && node.lock(unreserved) == nil)
             #expect(node.lock(taken)?.claim.member == cluster[3].member, "node \(node.index)")
+            #expect(node.lock(finished) == nil)
             #expect(node.state.locking.claims.isSameEditor(cluster[1].member, cluster[next].member))
         }
         // It does not claim a released article again at its next start.

@@ -97,7 +97,12 @@ extension LockLayer {
             out.write([.inherited])
             var details = ClaimDetails()
             details.reserves = !membership.isAgent(member)
-            for article in left.articles { claim(article, details, offline: false, &out) }
+            let revoked = roster.removed[left.member].flatMap { facts.facts[$0.removal]?.lamport }
+            for article in left.articles {
+                let last = claims.lockTable.contests[article]?.deciding?.claim.id.lamport
+                if let last, let revoked, last > revoked { continue }
+                claim(article, details, offline: false, &out)
+            }
             for device in left.devices { setDeviceLink(for: device, true, &out) }
         }
         for device in sessionTable.ownDevices where !roster.includes(device) {

@@ -15,7 +15,9 @@ extension Views {
                 return nil
             }
             change = .begun
-        case .released(let claim) where claim.wasReserved && claim.offer == nil: change = .ended
+        case .released(let claim) where claim.wasReserved:
+            if case .give = command { return nil }
+            change = .ended
         default: return nil
         }
         return state.peers.isUnheardByColleagues ? change : nil
@@ -23,8 +25,8 @@ extension Views {
 
     /// Returns the error for a command that got no reply.
     func error(_ obstacle: Obstacle, of command: Command) -> APIError {
-        guard obstacle == .disk(isDone: true), case .claim(let article, let details, _) = command,
-            details.reserves
+        guard obstacle == .disk(isDone: true), let article = command.requirements.article,
+            let details = command.claimDetails, details.reserves || details.takesBack
         else { return .internal("\(obstacle)") }
         var error = APIError.internal(terminalWording(about: "\(article)").unstoredReservation)
         error.editorText = wording(about: "\(article)").unstoredReservation

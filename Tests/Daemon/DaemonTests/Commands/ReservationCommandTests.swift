@@ -21,6 +21,49 @@ import Testing
         #expect(try await ada.json("release budget").warning == nil)
     }
 
+    @Test func `a guest is warned if only the hosting machine is left`() async throws {
+        let office = try await TestOffice("Ada", "Grace")
+        let mia = try await office.join("Mia", asGuestOf: office.ada)
+        await office.advance(by: .seconds(6))
+        #expect(try await mia.json("claim derby --reserve").warning == nil)
+        await office.grace.shutDown()
+        await office.advance(by: .seconds(10))
+        #expect(try await mia.json("claim ferry --reserve").warning != nil)
+    }
+
+    @Test func `a release warns although an offline colleague is still in line`() async throws {
+        let (ada, grace) = try await TestOffice.pair()
+        try await ada.byline("claim derby --reserve")
+        try await grace.byline("ask derby")
+        await grace.shutDown()
+        await ada.world.advance(by: .seconds(1))
+        let released = try await ada.json("release derby")
+        #expect(released.warning?.contains("still find derby reserved") == true)
+    }
+
+    @Test func `on a full disk, taking a reservation back gets the same error`() async throws {
+        let (ada, grace) = try await TestOffice.pair()
+        try await ada.byline("claim derby --reserve")
+        try await grace.byline("take derby --yes")
+        await ada.world.advance(by: .seconds(1))
+        await ada.setDisk(.full)
+        try await ada.byline("undo derby", exits: 1, saying: "only until a restart")
+    }
+
+    @Test func `an assigned story leaves a notice although an agent was waiting`() async throws {
+        let office = try await TestOffice("Ada", "Grace")
+        let (ada, grace) = (office.machines[0], office.machines[1])
+        try await ada.byline("claim derby --reserve")
+        let agent = grace.spawn("claim", "derby", "--wait", "--agent", "linter")
+        try await office.advance(until: "the agent waits") {
+            try await ada.lock(of: "derby")?.line.isEmpty == false
+        }
+        try await ada.byline("give derby Grace")
+        await ada.world.advance(by: .seconds(1))
+        _ = try await agent.result(interrupting: true)
+        try await grace.byline("notices", saying: "stays reserved")
+    }
+
     @Test func `the only editor of a newsroom is not warned`() async throws {
         let office = try await TestOffice("Ada")
         #expect(try await office.ada.json("claim derby --reserve").warning == nil)

@@ -16,7 +16,7 @@ extension LockLayer {
         guard let place = waitQueue.ownPlace(for: article),
             let mine = claims.lockTable.lock(of: article), mine.member == member,
             !mine.isTakeover, !isAgentClaim(mine), lifetime(of: mine) != .whileOpen,
-            !place.waiters.contains(where: { $0.session != nil && sessionTable.isOpen($0.session) })
+            !place.waiters.compactMap(\.session).contains(where: isUsersOpenSession)
         else { return }
         let release = gift(before: mine)
         guard release.map(needsNotice) ?? true else { return }
@@ -24,6 +24,11 @@ extension LockLayer {
         let id = StampID(lamport: node.clock.tick(), member: member)
         let kind = LockNotice.Kind.turn(giver: release?.member)
         mutableClaims.keep(LockNotice(id: id, article: article, kind: kind, at: now.wall))
+    }
+
+    /// An agent that waits shows the user nothing.
+    private func isUsersOpenSession(_ id: SessionID) -> Bool {
+        sessionTable.isOpen(id) && sessionTable.sessions[id]?.agent == nil
     }
 
     private func needsNotice(_ release: Claim) -> Bool {

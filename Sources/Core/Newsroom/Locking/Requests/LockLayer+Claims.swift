@@ -14,14 +14,22 @@ extension LockLayer {
         if let refusal = refusal(toClaiming: article, details, offline: offline) {
             return out.answer(refusal)
         }
-        // A reservation promises to outlast a restart. A pending claim promises nothing yet.
-        defer { if details.reserves, claims.ownPending(article) == nil { out.delayAnswer() } }
+        defer { if details.reserves { answerOnceReserved(article, &out) } }
         if answerOwnPending(article, details, &out) { return }
         switch availability(of: article, for: details, offline: offline) {
         case .free(let names): createClaim(article, details, naming: names, &out)
         case .mine(let lock): join(lock, details, &out)
         case .held, .kept: preconditionFailure("an article that is not free is refused above")
         }
+    }
+
+    /// A reservation promises to outlast a restart, so its answer waits for the disk. A pending
+    /// claim promises nothing yet.
+    private func answerOnceReserved(_ article: ArticleID, _ out: inout Outbox) {
+        guard let lock = claims.lockTable.lock(of: article), lock.member == member, lock.isReserved,
+            claims.ownPending(article) == nil
+        else { return }
+        out.delayAnswer()
     }
 
     /// Returns the refusal that an ordinary claim would get; nil if the claim can be made.
@@ -52,6 +60,7 @@ extension LockLayer {
     ) {
         var details = details
         details.isUntilOpened = details.session == nil
+        defer { if details.takesBack { answerOnceReserved(article, &out) } }
         if answerOwnPending(article, details, &out) { return }
         if details.takesBack, details.yieldedBy == nil, undoDeadline(of: article) == nil,
             claims.lockTable.lock(of: article)?.member != member
@@ -113,6 +122,7 @@ extension LockLayer {
             claims.ownPending(mine.article) == nil
             && claims.lockTable.lock(of: mine.article)?.id == mine.id
         let next = isLock ? line(of: mine.article).first : nil
+        let wasReserved = mine.isReserved
         var mine = mine
         // Only a hand-over passes a reservation on, even if a linked machine is first in the queue.
         if recipient == nil, next != nil { mine.isReserved = false }
@@ -126,7 +136,11 @@ extension LockLayer {
         for id in sessionTable.disown(mine.article) {
             out.add(.notify(.moved(mine.article, of: id, to: .nowhere)))
         }
-        if isAnswered { out.answer(.released(released.claim)) }
+        if isAnswered {
+            var answered = released.claim
+            answered.wasReserved = wasReserved
+            out.answer(.released(answered))
+        }
         out.releaseCount += 1
         log.publish(
             [released.entry], recording: [.ownClaim(released.claim, written: now.wall)],

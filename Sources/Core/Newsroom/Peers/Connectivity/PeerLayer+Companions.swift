@@ -45,14 +45,18 @@ extension PeerLayer {
         whereabouts.place(of: other) == .onLink && !isOwnMachine(other) && !roster.isSeat(other)
     }
 
-    /// Whether the newsroom has a colleague, but no colleague or always-on member is connected. The
-    /// user's own machines and this machine's guests do not count, because they stop with it.
+    /// Whether the newsroom has a colleague, but no colleague or always-on member hears this node.
+    /// The user's own machines do not count, because they stop with this one. Nor do a machine and
+    /// its guests count for each other.
     public var isUnheardByColleagues: Bool {
+        let machine = roster.members[member]?.host ?? member
         let others = roster.orderedIDs.filter {
-            $0 != member && roster.members[$0]?.host != member
-                && (membership.isAgent($0) || !isOwnMachine($0))
+            $0 != member && roster.members[$0]?.host != machine
+                && (membership.isAgent($0) || $0 != machine && !isOwnMachine($0))
         }
-        return !others.allSatisfy(membership.isAgent) && !others.contains(where: detector.isHere)
+        let isHeard =
+            connectivity.cutOffReason != .unheard && others.contains(where: detector.isHere)
+        return !isHeard && !others.allSatisfy(membership.isAgent)
     }
 
     /// Whether this node hears no colleague but may assume that none is working. Hearing the user's

@@ -310,14 +310,20 @@ final class WatchedFolder {
         return tree.findDocument { found, _ in folder.article(of: found) == article }
     }
 
-    /// Where a file is now that has left its path.
+    /// Where a file is now that has left its path. A file that has become private counts as having
+    /// left the folder, because colleagues would otherwise see its new name.
     func newName(of file: WatchedFile, _ metadata: FileMetadata) -> NewName? {
         let moved = file.movedTo.flatMap { tree?.document(at: $0) }
-        return (newPath(of: metadata, from: file.path) ?? moved).map {
-            NewName(
-                path: $0, article: folder.article(of: $0),
-                isRespelled: folder.key($0) == folder.key(file.path))
+        guard let path = newPath(of: metadata, from: file.path) ?? moved else { return nil }
+        var rules = SyncRules(of: folder, isListing: false)
+        if mode == .copy, rules.verdict(on: path) == .leftOut,
+            rules.verdict(on: file.path) != .leftOut
+        {
+            return nil
         }
+        return NewName(
+            path: path, article: folder.article(of: path),
+            isRespelled: folder.key(path) == folder.key(file.path))
     }
 
     private func newPath(of metadata: FileMetadata, from old: String) -> String? {

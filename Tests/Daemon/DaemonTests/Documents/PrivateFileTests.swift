@@ -74,6 +74,21 @@ import Testing
         try await office.ada.byline("claim \(desk.root)/note.md", saying: "Articles/note.md")
     }
 
+    @Test(arguments: [("notes", false), ("sport", true)])
+    func `a lock follows a move only to a name that is synced`(directory: String, follows: Bool)
+        async throws
+    {
+        try desk.sh("echo notes >> .stignore; mkdir \(directory)")
+        try await office.ada.hold("Articles/story.md")
+        await office.watch(desk)
+        try desk.sh("mv story.md \(directory)/source.md")
+        await office.watch(desk)
+        let seen = try await office.grace.client.locks().map(\.article)
+        #expect(seen.contains("Articles/\(directory)/source.md") == follows)
+        let events = String(decoding: try APICoding.encode(office.grace.events), as: UTF8.self)
+        #expect(events.contains("source.md") == follows)
+    }
+
     @Test(arguments: [
         ("true", true), ("echo /sport/story.md >> .stignore", false), ("rm -r sport", false),
         ("echo '#include gone' >> .stignore", false),

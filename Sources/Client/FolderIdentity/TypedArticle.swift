@@ -113,7 +113,8 @@ package struct TypedArticle: Sendable {
         let article = folder.article(of: file)
         guard article != id, ends(Self.parts(of: folder.name + "/" + file)) else { return }
         similarFiles.insert(article)
-        if ("/" + file).hasSuffix("/" + argument) { missedFiles.insert(article) }
+        let isWholeID = isInFolder && argument == id
+        if !isWholeID, ("/" + file).hasSuffix("/" + argument) { missedFiles.insert(article) }
     }
 
     private func ends(_ path: [[UInt8]]) -> Bool {

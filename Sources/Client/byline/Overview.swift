@@ -56,8 +56,7 @@ struct Overview {
     func print() throws {
         let isMember = status.caveat?.isRemoval != true
         let conflict =
-            ["There is a conflict in \(Phrases.list(conflicts))."]
-            + [NextStep("list the conflicts", "conflicts")].lines
+            ["There is a conflict in \(Phrases.list(conflicts))."] + [NextStep.listConflicts].lines
         let lines = title + (isMember ? attention : []) + (conflicts.isEmpty ? [] : conflict)
         try Output.lines(lines + [""])
         if isMember {
@@ -139,7 +138,8 @@ struct Overview {
     private var title: [String] {
         if let caveat = status.caveat { return [status.name, caveat.text.asSentence] }
         let isAlone = status.connectivity == .alone && status.members > 1 && status.peers == 0
-        return [status.name] + (isAlone ? ["You are alone in the office."] : [])
+        let alone = "All your colleagues are offline. You can keep working alone."
+        return [status.name] + (isAlone ? [alone] : [])
     }
 
     private var requests: [[String]] {

@@ -37,6 +37,19 @@ import Testing
         #expect(lines == ["Offered.", "Claimed."])
     }
 
+    @Test func `a waiter who begins to ask is printed`() {
+        var request = event(.line, heldBy: ada)
+        request.line = [Waiter(who: grace, asks: true)]
+        #expect(printed(event(.line, heldBy: ada, line: [grace]), request, request).count == 2)
+    }
+
+    @Test func `the user's own claim is printed, also if it lasts until opened`() {
+        let max = Holder(member: "m", editor: "Max", device: "desk", isSelf: true)
+        var claim = event(.claimed, heldBy: max)
+        claim.lock?.untilOpened = true
+        #expect(printed(claim) == ["Claimed."])
+    }
+
     @Test func `a colleague who stops waiting is printed`() {
         let lines = printed(event(.line, heldBy: ada, line: [grace]), event(.line, heldBy: ada))
         #expect(lines.count == 2)

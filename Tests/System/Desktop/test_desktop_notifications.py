@@ -56,7 +56,7 @@ def test_a_request_an_answer_and_a_hand_over_each_show_a_notification(lab, buses
     grace.output("ask", ARTICLE, "only a comma", "--within", "10m")
     sees_exactly(
         adas, 'Grace would like front-page, "only a comma". '
-        "Unless you answer or work on it within 10 min, it passes to them.")
+        "Unless you answer or continue editing, the article passes to them in 10 min.")
     ada.output("answer", ARTICLE, "--in", "20m", "--message", "after the print run")
     answer = 'Ada expects to finish front-page in 20 min, "after the print run".'
     sees_exactly(graces, answer)

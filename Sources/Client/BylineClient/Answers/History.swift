@@ -241,7 +241,7 @@ public struct PastTenure: Codable, Hashable, Sendable {
         }
         let until = end.at.map { " until \($0.dayAndMinute)" } ?? ""
         let revision = end.revision.map { ", revision \($0)" } ?? ""
-        let remark = end.remark.map { "; \($0)" } ?? ""
+        let remark = end.notableHandover.map { "; \($0.text)" } ?? ""
         return "\(holder) had \(article) from \(since.dayAndMinute)\(until): \(end)\(revision)"
             + remark
     }
@@ -265,11 +265,11 @@ public struct PastTenure: Codable, Hashable, Sendable {
 }
 
 extension PastTenure.End: CustomStringConvertible {
-    /// The hand-over's sentence, unless it adds nothing to an ordinary release or reports nothing.
-    package var remark: String? {
+    /// The hand-over, unless it adds nothing to an ordinary release or reports nothing.
+    package var notableHandover: HandoverReport? {
         guard let handover else { return nil }
         let isNews = way == .released ? handover.state.isUnsaved : handover.state != .unknown
-        return isNews || handover.note != nil ? handover.text : nil
+        return isNews || handover.note != nil ? handover : nil
     }
 
     /// How the tenure ended, such as "taken over by Grace on host-2".

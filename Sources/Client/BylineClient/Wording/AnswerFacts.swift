@@ -32,6 +32,7 @@ package struct AnswerFacts {
     /// Whether the holder has the caller's name, and so may be her other machine.
     package var isNamesake = false
     package var isByAgent = false
+    package var isUndo = false
     package var hasEndedAwayNote = false
     package var unheardReservation: Wording.UnheardReservation?
 

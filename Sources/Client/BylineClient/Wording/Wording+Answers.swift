@@ -44,7 +44,7 @@ extension Wording {
             lock.reserved == true ? t("It is reserved.") : nil,
             waiters.isEmpty ? nil : t("In line: {names}.", ["names": waiters]),
         ]
-        let rest = [lock.notableHandover.map(text(of:)), absence.map { text(of: $0, from: lock) }];
+        let rest = [lock.notableHandover.map(text(of:)), absence.map { text(of: $0, from: lock) }]
         return join(facts + losers + rest)
     }
 
@@ -54,7 +54,7 @@ extension Wording {
         case .passes: t("An agent holds it. People come first, so it passes to you in a moment.")
         case .passesIfIdle:
             // Translators: It follows "They have {time} to answer". "They" is one colleague.
-            t("If they neither answer nor work on it, it passes to you.")
+            t("After that it passes to you, unless they have answered or edited it.")
         case .keptWhileUnsaved:
             t(
                 "Without an answer, the article stays with them, because they may have unsaved "
@@ -163,8 +163,10 @@ extension Wording {
             ]
         }
         let promise = isKnown ? ". It stays yours while this machine is off" : ""
+        let holder = lock?.holder.agent == nil ? "you hold" : "\(name(lock?.holder)) holds"
+        let holding = facts.isUndo ? "you have taken \(article) back" : "\(holder) \(article)"
         return [
-            isReserved ? "you reserved \(article)\(promise)" : "you hold \(article)",
+            isReserved ? "you reserved \(article)\(promise)" : holding,
             lock?.lastRevision.map {
                 "the last revision is \($0.revision), saved by \(name($0.by)) at \(time($0.at))"
             },
@@ -176,7 +178,10 @@ extension Wording {
         guard let rival = facts.rival, facts.request == nil else {
             return [t("Nobody holds {article}."), detail(step(atFreeArticle: facts))]
         }
-        return [t("{name} is offline, so you can claim {article}.", ["name": subject(rival)])]
+        return [
+            t("{name} is offline, and cannot answer.", ["name": subject(rival)]),
+            t("You can claim {article} without asking."),
+        ]
     }
 
     private func step(atFreeArticle facts: AnswerFacts) -> String {
@@ -317,7 +322,8 @@ extension Wording {
     func blockage(by lock: Lock?) -> String {
         join([
             unsavedChanges(in: lock),
-            t("Wait until the changes are saved, or take the article over without them."),
+            t("You can wait until the changes are saved."),
+            t("If you take the article over now, the changes stay on that machine."),
         ])
     }
 

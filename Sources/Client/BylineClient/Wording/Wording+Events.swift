@@ -116,9 +116,11 @@ extension Wording {
         case .passes where event.seconds == nil: t("It passes from your agent to them.")
         case .passes: t("It passes from your agent to them within {duration}.", values)
         case .passesIfIdle where event.seconds == nil:
-            t("Unless you answer or work on it, it passes to them.")
+            t("Unless you answer or continue editing, the article passes to them.")
         case .passesIfIdle:
-            t("Unless you answer or work on it within {duration}, it passes to them.", values)
+            t(
+                "Unless you answer or continue editing, the article passes to them in {duration}.",
+                values)
         case .keptWhileUnsaved:
             t(
                 "You keep it, because you may have unsaved changes. When you have finished, hand "

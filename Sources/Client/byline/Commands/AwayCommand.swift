@@ -40,7 +40,7 @@ struct AwayCommand: AsyncParsableCommand {
         }
         if daemon.json { return try Output.json(presence) }
         let text =
-            presence.away.map { "Colleagues now see your away note: \"\($0.note)\"." }
+            presence.away.map { "Your away note is now \"\($0.note)\"." }
             ?? "You have no away note."
         try Output.lines([text])
     }

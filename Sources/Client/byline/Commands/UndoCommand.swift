@@ -25,9 +25,13 @@ struct UndoCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let named = try await hints.checkedIDs().first
+        let undoable = try await daemon.home.ask { try await $0.status().undoable ?? [] }
+        // A lost story may be named like a file.
+        let lost = try article.map(daemon.home.articleID).flatMap {
+            undoable.contains($0) ? $0 : nil
+        }
+        let named = if let lost { lost } else { try await hints.checkedIDs().first }
         let answer = try await daemon.home.ask { client in
-            let undoable = try await client.status().undoable ?? []
             guard let article = named ?? undoable.first else {
                 let text = "you have lost no article in the last 10 minutes"
                 return LockAnswer(.refused, text, lock: nil, refusal: .nothingToUndo)

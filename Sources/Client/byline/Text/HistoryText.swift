@@ -23,9 +23,13 @@ enum HistoryText {
             "HOW IT ENDED",
         ]
         try Output.table(header.compactMap(\.self), rows)
+        let machines = Set(tenures.map { [$0.holder.editor, $0.holder.device] })
+        let words = Wording(
+            terminalAbout: "", now: Clock.now(), members: machines.map { ($0[0], $0[1]) })
         let remarks = tenures.compactMap { tenure in
-            tenure.end?.remark.map {
-                "Remark on \(tenure.article) at \(until(tenure)): \($0).".withoutControls
+            tenure.end?.notableHandover.map {
+                "\(tenure.article), \(until(tenure)): \(words.text(of: $0).asSentence)"
+                    .withoutControls
             }
         }
         if !remarks.isEmpty { try Output.lines([""] + remarks) }
@@ -71,7 +75,7 @@ enum HistoryText {
         case .given: "given to \(by)"
         case .takenOver: "taken by \(by)"
         case .lost: "lost to \(by)"
-        case .succeeded: "then held by \(by)"
+        case .succeeded: "not released, then claimed by \(by)"
         case .unknown: "unknown"
         default: way.rawValue
         }

@@ -80,6 +80,6 @@ struct LockTable {
         let waiters = lock.line.map { name($0.who) + ($0.asks ? " (asked for it)" : "") }
         let line = waiters.isEmpty ? nil : "in line: " + waiters.joined(separator: ", ")
         return [missing, lock.title, lock.note.map { "\"\($0)\"" }, lock.desk, line]
-            .compactMap(\.self).joined(separator: ", ")
+            .compactMap(\.self).joined(separator: "; ")
     }
 }

@@ -43,6 +43,8 @@ extension [NextStep] {
 }
 
 extension NextStep {
+    static let listConflicts = NextStep("list the conflicts", "conflicts")
+
     static func ask(for article: String) -> NextStep { NextStep("ask for it", "ask", article) }
 
     static func wait(for article: String) -> NextStep {
@@ -103,13 +105,15 @@ extension LockAnswer {
 
 extension Event {
     var nextSteps: [NextStep] {
-        if conflict == true { return [NextStep("list the conflicts", "conflicts")] }
+        if conflict == true { return [.listConflicts] }
         if name == .cloned { return [NextStep("make a new code", "invite")] }
         if name == .forked || name == .inviteOverused {
             return [NextStep("list the members", "members")]
         }
         guard let article else { return [] }
-        if undoUntil != nil { return [NextStep("take it back", "undo", article)] }
+        if undoUntil != nil {
+            return [NextStep(takenBack == true ? "take it again" : "take it back", "undo", article)]
+        }
         return switch name {
         case .asked: lock.map { NextStep.answers(to: by, about: $0) } ?? []
         case .missed: by.map { [NextStep("hand it over", "give", article, $0.fullName)] } ?? []

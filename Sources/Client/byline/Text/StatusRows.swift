@@ -44,8 +44,12 @@ struct StatusRows {
 
     private var protection: Row {
         guard let protection = status.protection else { return Row("protected", "unknown") }
-        guard protection.state != .protected else { return Row("protected", "yes", .good) }
-        let reason = status.warnings.contains(protection.text) ? "see the warning" : protection.text
+        guard protection.state != .protected else {
+            return Row("protected", "yes: your locks work", .good)
+        }
+        let reason =
+            status.warnings.contains(protection.text)
+            ? "your locks may not work. The warning below says why" : protection.text
         return Row("protected", "no: " + reason, .warning)
     }
 

@@ -22,8 +22,7 @@ struct EventLines {
                 holder != nil && recipients.removeValue(forKey: article) == holder?.member
             // The event `given` follows these.
             let hasWaited = queues[article]?.contains(where: \.who.isSelf) == true
-            let isGiven = holder?.isSelf == true && (hasWaited || event.lock?.untilOpened == true)
-            if wasOffered || isGiven { return nil }
+            if wasOffered || holder?.isSelf == true && hasWaited { return nil }
         case (.line, let article?): return isNews(event, about: article) ? text(of: event) : nil
         default: break
         }
@@ -37,7 +36,10 @@ struct EventLines {
         let before = queues[article] ?? []
         queues[article] = now.isEmpty ? nil : now
         let holder = event.lock?.holder
-        let joined = now.filter { waiter in !before.contains { $0.who == waiter.who } }
+        // A waiter who begins to ask counts as one who joins.
+        let joined = now.filter { waiter in
+            !before.contains { $0.who == waiter.who && ($0.asks || !waiter.asks) }
+        }
         let left = before.filter { waiter in !now.contains { $0.who == waiter.who } }
         return joined.contains { !$0.who.isSelf && !($0.asks && holder?.isSelf == true) }
             || left.contains { !$0.who.isSelf && $0.who.member != holder?.member }

@@ -64,7 +64,7 @@ public final class Board: Sendable {
     public var status: BoardStatus {
         switch state.withLock({ $0 }) {
         case .starting where ports.isEmpty:
-            BoardStatus(url: nil, message: "off: bylined runs with --no-board")
+            BoardStatus(url: nil, message: "off, because the daemon was started with --no-board")
         case .starting: BoardStatus(url: nil, message: "it is still starting; try again")
         case .listening(let port): BoardStatus(url: "http://127.0.0.1:\(port)/")
         case .failed(let message): BoardStatus(url: nil, message: message)

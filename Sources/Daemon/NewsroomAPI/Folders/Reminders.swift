@@ -43,7 +43,8 @@ struct Reminders {
             let age = state.now.monotonic - opening.time
             if isViewed || opening.wasViewed || state.ownClaim(of: article) != opening.claim {
                 openings[article] = nil
-                events.append(Event(.fileReported, "\(article) is protected", of: "\(article)"))
+                let text = "Byline now knows that you have opened \(article)"
+                events.append(Event(.fileReported, text, of: "\(article)"))
             } else if age > NewsroomAPILimits.openingMemory {
                 openings[article] = nil
             } else if age >= NewsroomAPILimits.openingReport, !opening.isShown {

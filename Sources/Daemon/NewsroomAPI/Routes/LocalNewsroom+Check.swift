@@ -107,7 +107,9 @@ extension LocalNewsroom {
         }
     }
 
-    private func token(of lock: Lock) -> String { "the lock's token is \(lock.token)" }
+    private func token(of lock: Lock) -> String {
+        "for scripts, the lock's token is \(lock.token)"
+    }
 
     private func stale(_ shown: LamportStamp?, _ lock: Lock, _ views: Views) -> String {
         let shown = shown.map { "token \($0.value) is out of date" }

@@ -16,6 +16,7 @@ extension Views {
         facts.request = AnswerFacts.Request(command)
         facts.isWithheld = isWithheld
         facts.isByAgent = state.locking.isByAgent(command)
+        if case .take(_, let details, _, _) = command { facts.isUndo = details.takesBack }
         facts.hasEndedAwayNote = wasAway && !state.isAway
         facts.unheardReservation = unheardReservation(after: command, reply)
         var answer = try fields(of: reply, to: command, &facts)

@@ -20,9 +20,11 @@ extension Views {
         guard state.peers.connectivity == .alone, state.roster.hasPeers(of: state.member),
             !state.membership.isOutsider
         else { return nil }
-        let age = state.peers.lastContact.map { " (last contact with a colleague: \(ago($0)))" }
+        let age = state.peers.lastContact.map {
+            ", because the last colleague went offline \(ago($0))"
+        }
         let who = state.peers.peersHere > 0 ? "you and your guests are" : "you are"
-        return "\(who) alone in the office\(age ?? "")"
+        return "\(who) working alone\(age ?? "")"
     }
 
     /// The warning about an announced move. Anybody can announce one, so it names no newsroom, and
@@ -127,7 +129,7 @@ extension Views {
         guard let reason = state.peers.connectivity.cutOffReason else {
             return "\(lastKnown(lock)). Wait until a colleague is online, or take it over anyway"
         }
-        let risk = "\(short(holder(of: lock))) may still hold \(lock.article)"
+        let risk = "you cannot tell whether \(short(holder(of: lock))) still holds \(lock.article)"
         return Wording.terminal.join(
             offline(reason, so: risk) + ["wait until you are connected, or take it over anyway"])
     }

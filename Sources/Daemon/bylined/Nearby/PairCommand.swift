@@ -118,7 +118,7 @@ struct PairCommand: AsyncParsableCommand {
         case .busy: "somebody else is joining there; try again in a moment"
         case .wrongDigits: "the admin has typed other digits; try again, which gives new ones"
         case .late: "that took too long; try again, and finish within two minutes"
-        case .closed, .abandoned: "that newsroom is no longer open; \(howToOpen)"
+        case .closed, .abandoned: "that newsroom has stopped waiting for you; \(howToOpen)"
         case .invalid: "that machine does not answer like Byline; ask the admin for a code"
         }
     }

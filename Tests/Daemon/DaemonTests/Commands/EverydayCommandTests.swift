@@ -289,7 +289,8 @@ import Testing
             #expect(checked.status == status, "\(line): \(checked)")
             #expect(checked.errors.isEmpty == (status == 0))
             guard status == 0 else { continue }
-            #expect(checked.output == "Grace holds mayor. The lock's token is \(token)\n")
+            #expect(
+                checked.output == "Grace holds mayor. For scripts, the lock's token is \(token)\n")
         }
     }
 }

@@ -97,7 +97,7 @@ import Testing
                 2025-11-23 12:00  13:00  mayor    Grace   taken by you
                 2025-11-23 13:00  now    mayor    you     -
 
-                Remark on mayor at 12:00: you saved it as revision 42.
+                mayor, 12:00: You saved it as revision 42.
 
                 """)
         let one = try await ada.command("history", "mayor", "--verbose")
@@ -108,7 +108,7 @@ import Testing
                 2025-11-23 12:00  13:00  2025-11-23 12:01  Grace   taken by you
                 2025-11-23 13:00  now    2025-11-23 13:00  you     -
 
-                Remark on mayor at 12:00: you saved it as revision 42.
+                mayor, 12:00: You saved it as revision 42.
 
                 """)
         #expect(one.status == 0 && one.errors.isEmpty)

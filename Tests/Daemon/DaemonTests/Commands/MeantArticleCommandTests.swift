@@ -29,6 +29,21 @@ import Testing
         return try await machine.request { _ in try await command.result() }
     }
 
+    @Test func `a lost story that is named like a file can be taken back`() async throws {
+        try await ada.hold("regatta.md")
+        await office.advance(by: .seconds(1))
+        try await grace.hold("regatta.md", by: .take)
+        _ = try await grace.release("regatta.md")
+        await office.advance(by: .seconds(1))
+        #expect(try await run("undo regatta.md").output == "You have taken regatta.md back.\n")
+    }
+
+    @Test func `a new file's whole id is accepted, although a path ends like it`() async throws {
+        try desk.sh("mkdir -p 2026/Articles; echo One. > 2026/Articles/front.md")
+        #expect(try await run("claim Articles/front.md").status == 0)
+        #expect(try await ada.lock(of: "Articles/front.md") != nil)
+    }
+
     /// The parser's own description of a command.
     private struct Described: Decodable {
         struct Argument: Decodable {

@@ -53,7 +53,7 @@ private final class FencedStore {
         #expect(ada.events(.lost).count == 1)
         let late = try await ada.byline(
             "check story --claim \(old.claim) --json", exits: 3,
-            saying: "Grace holds story. The lock's token is")
+            saying: "Grace holds story. For scripts, the lock's token is")
         #expect(late.contains(#""outcome":"stale""#))
         #expect(try await ada.check(under: old) == .stale)
         // Under `advisory`, the holder may answer a competing claim with a higher token.

@@ -73,7 +73,7 @@ import Testing
         for _ in ["before the lock is orphaned", "and after"] {
             let answer = try await ada.claim("Articles/ferry.md")
             #expect(answer.outcome == .refused && answer.lock?.changes?.state == .possiblyUnsaved)
-            #expect(answer.editorText?.contains("take the article over without them") == true)
+            #expect(answer.editorText?.contains("If you take the article over now") == true)
             await office.advance(by: .seconds(20))
         }
     }
@@ -84,7 +84,7 @@ import Testing
         for _ in ["before the lock is orphaned", "and after"] {
             for answer in [try await ada.claim("ferry"), try await ada.perform(.ask, "ferry")] {
                 #expect(answer.text.contains("Grace has unsaved changes in ferry (on host-2"))
-                #expect(answer.editorText?.contains("take the article over without them") == true)
+                #expect(answer.editorText?.contains("If you take the article over now") == true)
             }
             try await ada.byline(
                 "why ferry", saying: "unsaved changes. You can wait, or take it over")

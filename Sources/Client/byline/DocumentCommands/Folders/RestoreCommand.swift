@@ -29,6 +29,6 @@ struct RestoreCommand: ParsableCommand {
         if daemon.json { return try Output.json(copy) }
         Output.keepWhole([copy.path])
         try Output.lines(["Wrote version \(copy.revision) to \(copy.path)"])
-        if copy.private { Output.error("byline: only you can read it") }
+        if copy.private { Output.error("byline: only you have permission to read that file") }
     }
 }

@@ -7,6 +7,8 @@ package struct NewName: Hashable, Sendable {
     package let article: String
     /// Whether the name differs from the old one only in case, on a case-insensitive file system.
     package let isRespelled: Bool
+    /// Whether the file has left the synced files. Colleagues must not learn such a name.
+    package var isPrivate = false
 
     package init(path: String, article: String, isRespelled: Bool = false) {
         self.path = path
@@ -32,7 +34,8 @@ extension WatcherRole {
         if case .none = change.newName, let metadata = file.metadata {
             return file.ask(.newName, .findName(metadata))
         }
-        let found = change.newName ?? nil
+        let isPrivate = change.newName??.isPrivate == true
+        let found = isPrivate ? nil : change.newName ?? nil
         let old = file.content
         let metadata = file.metadata
         let origin = origin
@@ -61,7 +64,7 @@ extension WatcherRole {
             article: file.article, kind: found == nil ? .deleted : .renamed, to: found?.article)
         let mayBeByHolder = origin == .local || file.setup.isCopy || found?.isRespelled == true
         let ignoresLock = isSuspect && change.git != .checkout
-        if isHeld, found != nil, mayBeByHolder {
+        if isHeld, found != nil || isPrivate, mayBeByHolder {
             // A rename by the holder is announced, and raises no alert.
             if alerts.markReported(.change(message.outcome)) { file.emit(.broadcast(message)) }
         } else if isHeld || ignoresLock {

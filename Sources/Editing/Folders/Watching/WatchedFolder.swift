@@ -310,20 +310,18 @@ final class WatchedFolder {
         return tree.findDocument { found, _ in folder.article(of: found) == article }
     }
 
-    /// Where a file is now that has left its path. A file that has become private counts as having
-    /// left the folder, because colleagues would otherwise see its new name.
+    /// Where a file is now that has left its path.
     func newName(of file: WatchedFile, _ metadata: FileMetadata) -> NewName? {
         let moved = file.movedTo.flatMap { tree?.document(at: $0) }
         guard let path = newPath(of: metadata, from: file.path) ?? moved else { return nil }
-        var rules = SyncRules(of: folder, isListing: false)
-        if mode == .copy, rules.verdict(on: path) == .leftOut,
-            rules.verdict(on: file.path) != .leftOut
-        {
-            return nil
-        }
-        return NewName(
+        var name = NewName(
             path: path, article: folder.article(of: path),
             isRespelled: folder.key(path) == folder.key(file.path))
+        var rules = SyncRules(of: folder, isListing: false)
+        name.isPrivate =
+            mode == .copy && rules.verdict(on: path) == .leftOut
+            && rules.verdict(on: file.path) != .leftOut
+        return name
     }
 
     private func newPath(of metadata: FileMetadata, from old: String) -> String? {

@@ -87,6 +87,7 @@ import Testing
         #expect(seen.contains("Articles/\(directory)/source.md") == follows)
         let events = String(decoding: try APICoding.encode(office.grace.events), as: UTF8.self)
         #expect(events.contains("source.md") == follows)
+        #expect(office.ada.events(.fileChanged).isEmpty)
     }
 
     @Test(arguments: [

@@ -138,7 +138,7 @@ struct Overview {
     private var title: [String] {
         if let caveat = status.caveat { return [status.name, caveat.text.asSentence] }
         let isAlone = status.connectivity == .alone && status.members > 1 && status.peers == 0
-        let alone = "All your colleagues are offline. You can keep working alone."
+        let alone = "No colleague is connected. You can keep working alone."
         return [status.name] + (isAlone ? [alone] : [])
     }
 

@@ -110,8 +110,8 @@ export class Acts {
               paragraph(
                 t(
                   "A colleague may have claimed this article while you were offline. Byline cannot check that " +
-                    "now, because no colleague is online. Before you continue, make sure that your version is the " +
-                    "latest.",
+                    "now, because no colleague is online. Before you continue, ask your colleagues whether they have " +
+                    "changed it.",
                 ),
               ),
             ],

@@ -12,7 +12,7 @@ export const signedOut = `${isSeat ? t("You are not signed in.") : t("This page 
 
 const newLinkAdvice = isSeat
   ? signInAdvice
-  : t("If it came from a terminal, get a new link there. Otherwise choose Byline in the application menu.");
+  : t("For a new link in a terminal, run “byline board”. Otherwise choose Byline in the application menu.");
 
 export const usedLink = `${t("This link has been used, or has expired.")} ${newLinkAdvice}`;
 

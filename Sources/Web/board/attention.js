@@ -263,8 +263,8 @@ export function tourCard({ locks, members, self }, dispatch) {
       ...card,
       headline: t("Try it: open any article."),
       advice: t(
-        "Depending on your program, it becomes yours when you open it or when you first change it. If it does " +
-          "not, press Claim.",
+        "Depending on your program, it becomes yours when you open it or when you first change it. If the " +
+          "article is not shown as yours, press Claim.",
       ),
     };
   return {

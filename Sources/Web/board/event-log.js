@@ -36,7 +36,7 @@ function articleText({ event, article = "", lock, to, line = [] }) {
       return t("{article} is free.", values);
     case "pending":
     case "unverified":
-      return t("A claim of {article} is not confirmed.", values);
+      return t("Byline cannot confirm who holds {article}.", values);
     case "verified":
       return isOwn ? t("{article} is yours.", values) : t("{name}'s claim of {article} is confirmed.", values);
     case "withdrawn":
@@ -63,7 +63,7 @@ function memberText({ event, member, presence }) {
     left: t("{name} has left the newsroom.", { name }),
     removed: t("{name} is removed.", { name }),
     promoted: t("{name} is an admin now.", { name }),
-    rekeyed: t("An admin has ended the access of {name}'s machine, and has invited {name} to join again.", { name }),
-    renamed: t("A member is now called {name}.", { name }),
+    rekeyed: t("An admin has revoked the key of {name}'s machine. {name} must join again with a new invitation.", { name }),
+    renamed: t("A colleague has changed their name to {name}.", { name }),
   }[event];
 }

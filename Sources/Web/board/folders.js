@@ -16,7 +16,8 @@ import * as words from "./words.js";
 
 const extensionAdvice = t(
   "LibreOffice lacks Byline's extension. With it, LibreOffice shows who holds an article, saves " +
-    "for you at a hand-over, and reloads when a colleague saves. Ask for the package byline-libreoffice.",
+    "for you at a hand-over, and reloads when a colleague saves. Ask your administrator to install the package " +
+    "byline-libreoffice.",
 );
 
 /**

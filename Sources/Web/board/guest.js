@@ -66,7 +66,7 @@ export function guestCards({ self, locks, folders, dismissed }, dispatch) {
       key: "notify",
       kind: "note",
       headline: t("Be notified when a colleague asks for your article."),
-      advice: t("It works while this page is open."),
+      advice: t("Notifications arrive only while this page is open."),
       choices: [
         { label: t("Notify me"), verb: "notify", style: "primary", run: () => askToNotify().then(dismiss("notify")) },
         { label: t("No, thanks"), verb: "seen", run: dismiss("notify") },

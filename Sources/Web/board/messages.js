@@ -10,8 +10,8 @@ const noGuest = t("This guest has been removed from this machine.");
 const noMember = t("This colleague is no longer a member.");
 const notAdmin = t("Only an admin can do that.");
 const seniorAdmin = t(
-  "You cannot remove this member. Ask an admin who is senior to this member. If there is none, follow the " +
-    "recovery sheet that was printed when the newsroom was started.",
+  "You cannot remove this member. Ask the admin who started the newsroom. If that is not possible, follow " +
+    "the recovery sheet that was printed when the newsroom was started.",
 );
 
 /**
@@ -31,7 +31,7 @@ const errors = {
     noInvite: t("This invitation is no longer open. It has been used or withdrawn, or has expired."),
   },
   "/v1/members/promote": {
-    forbidden: t("You cannot make this member an admin. Another admin may have changed something just now."),
+    forbidden: t("You cannot make this member an admin. Another admin may have just changed the members. Check People."),
     noEditor: noMember,
   },
   "/v1/members/remove": { forbidden: seniorAdmin, noEditor: noMember },
@@ -152,7 +152,7 @@ const versionReasons = {
   saved: t("as you saved it"),
   replaced: t("before it was replaced or deleted"),
   unsaved: t("your unsaved changes"),
-  conflicting: t("as it was saved by a person or program that did not hold the lock"),
+  conflicting: t("as it was saved, possibly without the lock"),
   written: t("as it was saved in this folder"),
 };
 

@@ -42,7 +42,7 @@ function show(status, sheet, useCode) {
           status.failures.length > 0 && news(failureText(status.failures), "problem"),
           isAfterMistake && paragraph(voidDigits),
           paragraph(t("Waiting for your colleague…"), "lead"),
-          paragraph(t("Your colleague chooses Byline in the application menu, and presses this newsroom's name.")),
+          paragraph(t("Ask your colleague to choose Byline in the application menu, and then this newsroom.")),
           paragraph(
             t(
               "For five minutes, everybody on this network can see your name, this machine's name and the " +

@@ -26,9 +26,9 @@ function whereabouts({ path, mode, tool }) {
 function rulesConsent({ rulesFiles, tool }) {
   const files = words.list(rulesFiles.map(words.shortName));
   const consent = tool
-    ? t("Add rules to {files}, so that {tool} leaves Byline's lock files alone.", { files, tool })
-    : t("Add rules to {files}, so that your sync tool leaves Byline's lock files alone.", { files });
-  const text = `${consent} ${t("Your programs can then warn you of an article that is in use.")}`;
+    ? t("Let Byline add rules to {files}, so that {tool} does not copy Byline's lock files.", { files, tool })
+    : t("Let Byline add rules to {files}, so that your sync tool does not copy Byline's lock files.", { files });
+  const text = `${consent} ${t("Those files make your programs warn you when a colleague holds an article.")}`;
   return make("label", { class: "choice" }, make("input", { type: "checkbox", name: "rules", checked: true }), text);
 }
 

@@ -18,7 +18,7 @@ export function openSeats() {
     const { enabled, problem, warnings = [], seats } = await request("/v1/seats");
     if (!enabled) {
       return sheet.fill([
-        paragraph(t("Guests use Byline in a browser, through a colleague's machine. This one hosts no guests.")),
+        paragraph(t("Guests use Byline in a browser, through a colleague's machine. This machine is not set up for that.")),
         paragraph(t("To host guests, run these commands on a machine that stays on, or ask your administrator:")),
         make("pre", { text: "byline seats enable\nbyline seats add NAME" }),
       ]);
@@ -69,7 +69,7 @@ function seatView({ name, signedIn, linkExpires }) {
   };
   const remove = () =>
     new Sheet(t("Remove {name}", { name })).fill(
-      [paragraph(t("{name} is signed out, and is no longer a member of the newsroom.", { name }))],
+      [paragraph(t("This removes {name} from the newsroom, and signs them out.", { name }))],
       [
         {
           label: t("Remove permanently"),

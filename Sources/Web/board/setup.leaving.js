@@ -19,8 +19,8 @@ export function leftBehind({ colleagues, articles, guests, guestArticles }) {
   return [
     colleagues > 0 &&
       t("Until everybody has joined the new newsroom, two people can edit the same article without a warning."),
-    articles.length > 0 && t("Your articles are released: {articles}.", { articles: words.someArticles(articles) }),
-    guests.length > 0 && t("Your guests lose their access: {names}.", { names: words.list(guests) }),
+    articles.length > 0 && t("Your articles will be released: {articles}.", { articles: words.someArticles(articles) }),
+    guests.length > 0 && t("Your guests will lose their access: {names}.", { names: words.list(guests) }),
     guestArticles.length > 0 &&
       t("Your guests' articles become free: {articles}.", { articles: words.someArticles(guestArticles) }),
     t("Invitations that you have sent do not work for the new newsroom."),

@@ -82,7 +82,7 @@ function failureText(failure) {
     case "late":
       return t("That took too long. Try again, and finish within two minutes.");
     case "invalid":
-      return t("That machine does not answer like Byline. Ask your colleague for a code.");
+      return t("That machine answered, but does not seem to run Byline. Ask your colleague for a code.");
     default:
       return t(
         "That newsroom has stopped waiting for you to join. Ask your colleague to press “Add a colleague” again. " +

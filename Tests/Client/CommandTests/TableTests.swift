@@ -46,8 +46,8 @@ import Testing
 
     @Test(arguments: [
         (80, "b (unsaved), d (possibly unsaved), a (linter), reading c"),
-        (44, "b (unsaved), d (possibly unsaved), 2 more"),
-        (10, "b (unsaved), 3 more (1 possibly unsaved)"),
+        (40, "b (unsaved), d (possibly unsaved), +2"),
+        (10, "b (unsaved), +3 (1 possibly unsaved)"),
     ])
     func `a count replaces a person's later articles, and keeps their warnings`(
         width: Int, line: String

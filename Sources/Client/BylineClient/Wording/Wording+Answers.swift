@@ -162,9 +162,9 @@ extension Wording {
                 handover.map(text(of:)),
             ]
         }
-        let promise = isKnown ? ". It stays yours while this machine is off" : ""
+        let promise = isKnown ? ". It stays yours even while this machine is off" : ""
         let holder = lock?.holder.agent == nil ? "you hold" : "\(name(lock?.holder)) holds"
-        let holding = facts.isUndo ? "you have taken \(article) back" : "\(holder) \(article)"
+        let holding = "\(holder) \(article)" + (facts.isUndo ? " again" : "")
         return [
             isReserved ? "you reserved \(article)\(promise)" : holding,
             lock?.lastRevision.map {

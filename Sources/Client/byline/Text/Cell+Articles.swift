@@ -18,7 +18,7 @@ struct ListedArticle {
 }
 
 extension Cell {
-    /// A person's articles. A count replaces the later ones, as in "budget, 2 more (1 unsaved)".
+    /// A person's articles. A count replaces the later ones, as in "budget, +2 (1 unsaved)".
     static func articles(_ articles: [ListedArticle], among paths: ShortPaths) -> Cell {
         let all = articles.filter { $0.warning != nil } + articles.filter { $0.warning == nil }
         let whole = all.map { $0.text(naming: $0.id) }.joined(separator: ", ")
@@ -51,7 +51,7 @@ extension Cell {
             $0.warning ?? ""
         }
         .sorted { $0.key > $1.key }.map { "\($1.count) \($0)" }
-        return ", \(hidden.count) more"
+        return ", +\(hidden.count)"
             + (warnings.isEmpty ? "" : " (\(warnings.joined(separator: ", ")))")
     }
 }

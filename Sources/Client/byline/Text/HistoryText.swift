@@ -75,7 +75,7 @@ enum HistoryText {
         case .given: "given to \(by)"
         case .takenOver: "taken by \(by)"
         case .lost: "lost to \(by)"
-        case .succeeded: "not released, then claimed by \(by)"
+        case .succeeded: "then claimed by \(by)"
         case .unknown: "unknown"
         default: way.rawValue
         }

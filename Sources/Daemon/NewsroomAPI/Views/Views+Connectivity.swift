@@ -21,7 +21,7 @@ extension Views {
             !state.membership.isOutsider
         else { return nil }
         let age = state.peers.lastContact.map {
-            ", because the last colleague went offline \(ago($0))"
+            ". This machine last heard a colleague \(ago($0))"
         }
         let who = state.peers.peersHere > 0 ? "you and your guests are" : "you are"
         return "\(who) working alone\(age ?? "")"

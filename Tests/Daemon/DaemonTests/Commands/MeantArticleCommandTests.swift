@@ -35,7 +35,7 @@ import Testing
         try await grace.hold("regatta.md", by: .take)
         _ = try await grace.release("regatta.md")
         await office.advance(by: .seconds(1))
-        #expect(try await run("undo regatta.md").output == "You have taken regatta.md back.\n")
+        #expect(try await run("undo regatta.md").output == "You hold regatta.md again.\n")
     }
 
     @Test func `a new file's whole id is accepted, although a path ends like it`() async throws {

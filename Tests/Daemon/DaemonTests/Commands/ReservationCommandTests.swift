@@ -52,7 +52,8 @@ import Testing
 
     @Test func `an assigned story leaves a notice although an agent was waiting`() async throws {
         let office = try await TestOffice("Ada", "Grace")
-        let (ada, grace) = (office.machines[0], office.machines[1])
+        let ada = office.machines[0]
+        let grace = office.machines[1]
         try await ada.byline("claim derby --reserve")
         let agent = grace.spawn("claim", "derby", "--wait", "--agent", "linter")
         try await office.advance(until: "the agent waits") {

@@ -38,7 +38,7 @@ import Testing
             ["who"], reading: members, at: .presence, output: terminal.user)
         let shown = terminal.read()
         #expect(shown.contains("budget, mayor\r\n"))
-        #expect(shown.contains("article-1, article-10, 1998 more"), "\(shown)")
+        #expect(shown.contains("article-1, article-10, +1998"), "\(shown)")
         let piped = try await Command.run(["who"], reading: members, at: .presence)
         #expect(piped.output.contains(many.sorted().joined(separator: ", ")))
     }

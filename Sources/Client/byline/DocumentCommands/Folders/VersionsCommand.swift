@@ -73,7 +73,7 @@ struct VersionsCommand: AsyncParsableCommand {
         case .replaced: "it was overwritten or deleted"
         case .unsaved: "you had not saved it"
         case .written: "it was saved in this folder"
-        case .conflicting: "it was saved without the lock"
+        case .conflicting: "it may have been saved without the lock"
         }
     }
 }

@@ -21,7 +21,7 @@ def test_a_hook_saves_before_a_take_over_and_the_loser_takes_the_article_back(la
     shows(grace, "unsaved", "locks")
     shows(grace, "story (unsaved)", "who")
     assert "Ada on host-1 saved it as revision 42." in grace.output("take", "story", "--yes")
-    shows(ada, "you saved it as revision 42", "history", "story")
+    shows(ada, "You saved it as revision 42", "history", "story")
     shows(ada, "byline undo story", "notices", "--keep")
     shows(ada, "Grace took it over from you", "why", "story")
     handover = ada.byline("undo")["lock"]["handover"]

@@ -126,9 +126,11 @@ extension NewsroomState {
         locking.mutableClaims.updateVerification(&out)
     }
 
+    /// A machine that this one has linked must not count as a colleague only because its log is not
+    /// known, as after a long absence.
     mutating func followLinkedMachines() {
         let linked = locking.sessionTable.ownDevices.filter {
-            locking.claims.isSameEditor(member, $0)
+            locking.claims.isSameEditor(member, $0) || log.replica.entry($0, .presence) == nil
         }
         peers.setLinkedMachines(linked)
     }

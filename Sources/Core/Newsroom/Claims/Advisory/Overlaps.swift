@@ -43,7 +43,11 @@ extension ClaimLayer {
         guard !needsMajority, !claim.isHeld, claim.member != member,
             heldArticles.contains(claim.article)
         else { return }
-        let isKnown = before?.id == claim.id && before?.isHeld == false
+        // A crash can lose a release. Its author then holds the article again, and may save it.
+        let wasHeldAgain =
+            claim.reportsOwnSave && before?.revision != claim.revision
+            && before?.releasedAt != claim.releasedAt
+        let isKnown = before?.id == claim.id && before?.isHeld == false && !wasHeldAgain
         let hasNewSave = claim.reportsOwnSave && before?.reportsOwnSave == false
         guard !isKnown || hasNewSave && !isJudged(claim) else { return }
         overlaps.add(release: claim)
